@@ -12,11 +12,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * One participant of a commit. The decision is one key that is written once, so no participant's
- * loss blocks the others, and one that comes back learns the same result.
+ * One participant of an atomic commit. The decision is one key that is written once, so a lost
+ * participant blocks no other, and learns the same result when it returns.
  *
- * @param name of this commit; it is used once
- * @param timeout how long to wait for the others in each phase, and for the store
+ * @param name the name of this commit; use each name only once
+ * @param timeout how long to wait for the other participants in each phase, and for the store
  */
 public record AtomicCommit(
     Coordinator store,
@@ -27,7 +27,7 @@ public record AtomicCommit(
   private static final String COMMIT = "commit";
   private static final String DECISION = "decision";
 
-  /** The name belongs to a commit with other participants or phases. This one has no vote there. */
+  /** A commit with other participants or phases has this name. The caller has no vote in it. */
   public static final class OtherCommitException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
@@ -37,15 +37,15 @@ public record AtomicCommit(
   }
 
   /**
-   * Takes part, and returns whether all commit.
+   * Takes part in the commit, and returns whether all participants commit.
    *
-   * @param votes one for two phases (prepare), two for three (prepare, pre-commit). Each is asked
-   *     only when all have agreed to the one before
+   * @param votes one vote for two phases (prepare), two for three phases (prepare, pre-commit). A
+   *     vote is asked for only when all participants have agreed in the previous phase
    * @throws IpcException if the result is not known; call again
    * @throws OtherCommitException if the votes in the store name other participants
    */
   public boolean run(List<BooleanSupplier> votes) throws IpcException {
-    // Participants that disagree on who takes part, or on the phases, do not count each other.
+    // A vote counts only for participants that expect the same participants and phases.
     String yes = votes.size() + " " + participants;
     boolean agreed = true;
     for (int phase = 0; agreed && phase < votes.size(); phase++) {

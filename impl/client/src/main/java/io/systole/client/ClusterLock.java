@@ -9,8 +9,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * A lock, or the lead in an election. Who asks first has it first. It excludes the holders of
- * {@code etcdctl lock} and {@code elect} with the same name.
+ * A cluster-wide lock, or the lead in an election. Waiters get it in the order of their requests.
+ * It excludes the holders of {@code etcdctl lock} and {@code elect} with the same name.
  */
 public final class ClusterLock implements AutoCloseable {
   private final Lease lease;
@@ -22,13 +22,12 @@ public final class ClusterLock implements AutoCloseable {
   }
 
   /**
-   * Waits for the lock. It is held until it is closed or the lease is lost. One lease is one
+   * Waits for the lock, which is held until it is closed or the lease is lost. One lease per
    * holder.
    *
-   * @param holder what others see, such as a node's name
+   * @param holder the holder's description that other clients see, such as a node's name
    * @throws TimeoutException if the time is over, the lease is lost, or the waiter's key is deleted
-   *     first
-   * @throws IpcException if the store fails. Close the lease then, because its key may still wait
+   * @throws IpcException if the store fails. Close the lease then: its key may still be queued
    */
   public static ClusterLock acquire(Lease lease, String name, String holder, Duration timeout)
       throws IpcException, TimeoutException {
@@ -61,14 +60,13 @@ public final class ClusterLock implements AutoCloseable {
     }
   }
 
-  /** Returns the current holder of a lock. */
   public static Optional<String> holder(Coordinator store, String name) throws IpcException {
     return first(name, store.list(name + "/")).map(Coordinator.Entry::value);
   }
 
   /**
-   * Greater than that of every earlier holder. Storage that refuses lesser tokens is safe from a
-   * holder that was paused.
+   * Returns the fencing token, which is greater than the token of every earlier holder. Storage
+   * that refuses smaller tokens is safe from a holder that was paused.
    */
   public long token() {
     return own.created();

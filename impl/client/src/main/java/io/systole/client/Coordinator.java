@@ -24,11 +24,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The store of this node. It connects at first use, and again after a restart of the daemon. Safe
- * for any thread.
+ * A client of this node's key-value store. It connects at first use, and again after a restart of
+ * the daemon. It is thread-safe.
  */
 public final class Coordinator implements AutoCloseable {
-  /** Where an installed node has the store. */
+  /** The store's socket on an installed node. */
   public static final Path SOCKET = Path.of("/run/systole/coordination.sock");
 
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
@@ -40,17 +40,17 @@ public final class Coordinator implements AutoCloseable {
   private Optional<IpcClient> client = Optional.empty();
 
   /**
-   * A key.
+   * A key with its value.
    *
-   * @param created the revision of its creation; 0 in a change that has deleted it
-   * @param changed the revision of its last change
+   * @param created the revision that created the key; 0 if this entry reports a deletion
+   * @param changed the revision of the key's last change
    */
   public record Entry(String key, String value, long created, long changed) {}
 
   /** Keys or changes up to a revision. */
   public record Entries(long revision, ImmutableList<Entry> all) {}
 
-  /** Something that may be repeated without harm. */
+  /** A call to the store that may be repeated without harm. */
   @FunctionalInterface
   public interface Attempt<T> {
     T run() throws IpcException;
@@ -60,13 +60,13 @@ public final class Coordinator implements AutoCloseable {
     this(ClientOptions.of(socket, "application", "client"), PAUSE);
   }
 
-  /** With other limits, and another pause between two attempts. */
+  /** Creates a client with custom connection limits and a custom pause between retries. */
   Coordinator(ClientOptions options, Duration pause) {
     this.options = options;
     this.pause = pause;
   }
 
-  /** A key, with every write that was acknowledged before. */
+  /** Reads a key. The result reflects every write that was acknowledged before the call. */
   public Optional<Entry> get(String key) throws IpcException {
     return entries(about("get", key)).all().stream().findFirst();
   }
@@ -80,7 +80,7 @@ public final class Coordinator implements AutoCloseable {
     Element _ = ask(putting(key, value));
   }
 
-  /** Writes a key if it has last changed at that revision, or with 0 if it does not exist. */
+  /** Writes a key only if it last changed at revision {@code changed}; 0 requires a new key. */
   public boolean putIf(String key, String value, long changed) throws IpcException {
     return ask(putting(key, value).with("if-changed", Long.toString(changed)))
         .attribute("done", "")
@@ -98,7 +98,7 @@ public final class Coordinator implements AutoCloseable {
   /**
    * Waits for changes after a revision, at most {@code wait} and at most 5 s.
    *
-   * @throws IpcException with the code {@code compacted} if the store has forgotten some of them
+   * @throws IpcException with the code {@code compacted} if some of the changes are no longer kept
    */
   public Entries changes(String prefix, long after, Duration wait) throws IpcException {
     long millis = Math.clamp(wait.toMillis(), 0, LONGEST_WAIT.toMillis());
@@ -110,10 +110,10 @@ public final class Coordinator implements AutoCloseable {
   }
 
   /**
-   * Reports the keys that begin with {@code prefix}, and then their changes, also through a loss of
-   * quorum. If the store has forgotten changes, the differences to the present keys stand for them.
+   * Reports the keys that begin with {@code prefix}, and then their changes, even across a loss of
+   * quorum. If changes were compacted away, it reports the differences to the current keys.
    *
-   * @param receiver is also called every few seconds without changes; it returns whether to go on
+   * @param receiver returns whether to go on; it is also called every few seconds without changes
    */
   public void follow(String prefix, Predicate<Entries> receiver) throws IpcException {
     Map<String, Entry> known = new TreeMap<>();
@@ -134,8 +134,8 @@ public final class Coordinator implements AutoCloseable {
   }
 
   /**
-   * Waits until the keys that begin with {@code prefix} are as wanted, also through a loss of
-   * quorum.
+   * Waits until the keys that begin with {@code prefix} satisfy {@code wanted}, even across a loss
+   * of quorum.
    */
   public Entries await(String prefix, Predicate<Entries> wanted, Duration timeout)
       throws IpcException, TimeoutException {
@@ -197,7 +197,7 @@ public final class Coordinator implements AutoCloseable {
     return Long.parseLong(element.attribute(name, "0"));
   }
 
-  /** The result is empty if the store has forgotten changes. The caller reads the keys again. */
+  /** Returns the changes, or empty if they were compacted and the keys must be read again. */
   private Optional<Entries> keptChanges(String prefix, long after, Duration wait)
       throws IpcException {
     try {
@@ -210,7 +210,7 @@ public final class Coordinator implements AutoCloseable {
     }
   }
 
-  /** After a restore a key can be older than it was. So all keys are compared. */
+  /** Compares all keys, because a restore can make a key older than it was. */
   private static Entries differences(Map<String, Entry> known, Entries now) {
     Set<String> present = now.all().stream().map(Entry::key).collect(Collectors.toSet());
     Stream<Entry> written =

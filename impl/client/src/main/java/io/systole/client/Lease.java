@@ -10,8 +10,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * A lease that renews itself. The store ends it when that has failed for its time, or when this
- * node is fenced.
+ * A lease that renews itself. The store ends the lease when no renewal has succeeded for its
+ * lifetime, or when this node is fenced.
  */
 public final class Lease implements AutoCloseable {
   private static final int RENEWALS_PER_LIFE = 6;
@@ -23,7 +23,7 @@ public final class Lease implements AutoCloseable {
   private final CountDownLatch over = new CountDownLatch(1);
   private volatile Runnable renewed = () -> {};
 
-  /** When the last renewal that has succeeded was sent. The store counts from later. */
+  /** When the last successful renewal was sent. The store's countdown starts later. */
   private volatile long sinceNanos;
 
   private Lease(Coordinator store, Element granted, long sinceNanos) {
@@ -33,7 +33,7 @@ public final class Lease implements AutoCloseable {
     this.sinceNanos = sinceNanos;
   }
 
-  /** Asks for a lease of whole seconds, at least 2. */
+  /** Requests a lease. Its lifetime is counted in whole seconds, and is at least 2 s. */
   public static Lease grant(Coordinator store, Duration life) throws IpcException {
     long sent = System.nanoTime();
     Lease lease =
@@ -60,17 +60,17 @@ public final class Lease implements AutoCloseable {
     return life.minusNanos(System.nanoTime() - sinceNanos);
   }
 
-  /** Sets what runs after each renewal. */
+  /** Sets the action that runs after each renewal. */
   public void onRenewal(Runnable action) {
     renewed = action;
   }
 
-  /** Writes a key that ends with this lease. */
+  /** Writes a key that is deleted when this lease ends. */
   public void put(String key, String value) throws IpcException {
     Element _ = store.ask(named(Coordinator.putting(key, value)));
   }
 
-  /** Revokes the lease. One that is lost is left to expire. */
+  /** Revokes the lease. A lease that is already lost is left to expire. */
   @Override
   public void close() throws IpcException {
     if (lost.complete(true)) {

@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A service's report that it is ready on a node, for whoever has started it.
+ * A service's report that it is ready on a node. The program that started the service waits for it.
  *
- * @param boot names the present start of the node, as {@code /proc/sys/kernel/random/boot_id} does.
- *     A report counts only if one of the two names begins with the other
+ * @param boot the id of the node's current boot, as in {@code /proc/sys/kernel/random/boot_id}. A
+ *     report counts only if its id and the waiter's id are equal, or one is a prefix of the other
  */
 public record Readiness(Coordinator store, String node, String service, String boot) {
   /** A report that counts until it is reset, also after a reboot. */

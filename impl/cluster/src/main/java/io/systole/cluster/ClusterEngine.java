@@ -8,11 +8,11 @@ import io.systole.xml.Element;
 /**
  * The interface to the network layer: views, and multicast in agreed order within a view.
  *
- * <p>Promised: within one view all members that deliver messages deliver them in one order, each
- * once, and a sender's in the order in which it sent them; a message is delivered in the view in
- * which its sender's process was a member. Not promised: that two nodes that are parted deliver the
- * same set before they see the next view, that a message is delivered at all if the view ends, or
- * that a process runs without pauses of any length.
+ * <p>Guaranteed: within one view, members deliver messages in the same order, each message once,
+ * and each sender's messages in the order of sending. A message is delivered in a view in which its
+ * sender's process was a member. Not guaranteed: that two partitioned nodes deliver the same
+ * messages before their next view, that a message is delivered at all if the view ends, or that a
+ * process runs without long pauses.
  */
 public interface ClusterEngine extends AutoCloseable {
 
@@ -20,11 +20,11 @@ public interface ClusterEngine extends AutoCloseable {
   NodeName self();
 
   /**
-   * Makes this process a member of a group. Views and messages are given to {@code listener} one
-   * after another, the first view first.
+   * Makes this process a member of a group. {@code listener} receives views and messages one at a
+   * time, beginning with a view.
    *
-   * @param group a short name of letters and dashes; one process a node may be in it
-   * @throws EngineException if the engine is not there or refuses, with what to do about it
+   * @param group a short name of letters and dashes; one process per node may be in the group
+   * @throws EngineException if the engine does not run or refuses; the message gives the remedy
    */
   Group join(String group, EngineListener listener) throws EngineException;
 
@@ -37,12 +37,12 @@ public interface ClusterEngine extends AutoCloseable {
   }
 
   /**
-   * Stops waiting for nodes that have lost their power, so that the next view comes soon. It
-   * removes no other node, and none that answers the engine. Only one node of a view may call it.
-   * If several nodes remain, each has to be {@linkplain #setPatient patient}. It may block for a
-   * second.
+   * Stops waiting for nodes that have lost their power, so that the next view comes soon. Only
+   * nodes in {@code lost} are removed, and only if they do not answer the engine. Only one node of
+   * a view may call this method. If several nodes remain, each has to be {@linkplain #setPatient
+   * patient}. The call may block for a second.
    *
-   * @param view of any group; nothing happens if the engine has formed another membership since
+   * @param view the view of any group; nothing happens if the engine has formed a newer membership
    * @throws EngineException if the engine goes on waiting, with the reason
    */
   default void expel(View view, ImmutableSortedSet<NodeName> lost) throws EngineException {
@@ -50,13 +50,12 @@ public interface ClusterEngine extends AutoCloseable {
   }
 
   /**
-   * While an engine is patient, an {@link #expel} on any node leaves a paused node as much time as
-   * it has without one. Most engines need no change for that. It may block while the engine is
-   * paused.
+   * Turns patient mode on or off. In this mode, an {@link #expel} on any node does not shorten the
+   * time that a paused node has to answer. Most engines need no change for that. The call may block
+   * while the engine is paused.
    */
   default void setPatient(boolean patient) throws EngineException {}
 
-  /** Leaves all groups. */
   @Override
   void close();
 

@@ -1,6 +1,6 @@
 package io.systole.cluster;
 
-/** The engine can't do what was asked. The message names the engine, the cause and the remedy. */
+/** An engine call failed. The message names the engine, the cause and the remedy. */
 public final class EngineException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -17,10 +17,10 @@ public interface EngineListener {
   void delivered(NodeName sender, Element message);
 
   /**
-   * The engine is gone or has cut this process off: it is in no view, and nothing more comes from
-   * this membership. Whoever wants to take part again joins anew.
+   * The engine has ended or has disconnected this process. The process is in no view and receives
+   * no more events from this membership. To take part again, it must join again.
    *
-   * @param reason for the administrator
+   * @param reason the explanation for the administrator
    */
   void disconnected(String reason);
 }

@@ -8,18 +8,18 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Long messages between nodes are compressed by Zstandard. The first bytes show whether a message
- * is compressed: no XML begins as Zstandard's frames do. No dictionary is used, so that nodes need
- * not agree on one; long messages shrink nearly as well without.
+ * Compresses long messages between nodes with Zstandard. The first bytes show whether a message is
+ * compressed, because no XML begins like a Zstandard frame. No dictionary is used, so that nodes
+ * need not agree on one; long messages shrink nearly as well without.
  */
 public final class Packing {
 
-  /** Shorter messages stay plain: what is saved is less than an engine's own frames take. */
+  /** Shorter messages stay uncompressed: the saving is less than the engine's frame overhead. */
   public static final int LEAST_BYTES = 2048;
 
   private static final int LEVEL = 3;
 
-  /** At most 8 MB have to be remembered to unpack a message. */
+  /** Limits the decompression window to 8 MB. */
   private static final int MAX_WINDOW_LOG = 23;
 
   private static final byte[] MAGIC = {0x28, (byte) 0xB5, 0x2F, (byte) 0xFD};
@@ -30,7 +30,7 @@ public final class Packing {
 
   private Packing() {}
 
-  /** The bytes that go over the engine. */
+  /** Returns the bytes to send: the message, compressed if that is worthwhile. */
   public static byte[] pack(byte[] message) {
     if (message.length < LEAST_BYTES) {
       return message;
@@ -40,11 +40,11 @@ public final class Packing {
   }
 
   /**
-   * The message that came over the engine.
+   * Returns a received message, decompressed if necessary.
    *
-   * @param most bytes that it may have; memory grows with what is unpacked, and not with what was
-   *     announced
-   * @throws IOException if it is damaged, or longer
+   * @param most the limit of the decompressed size in bytes; memory grows with the actual size, not
+   *     with the announced size
+   * @throws IOException if the message is damaged or exceeds the limit
    */
   public static byte[] unpack(byte[] bytes, int most) throws IOException {
     if (!isPacked(bytes)) {

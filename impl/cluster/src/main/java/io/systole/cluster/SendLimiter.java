@@ -4,12 +4,12 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Makes senders wait while too many messages are waiting to be sent. A thread that the engine needs
- * in order to send must not wait, so it has methods of its own.
+ * Blocks senders while too many messages are queued for sending. A thread that the engine needs for
+ * sending must not block, so separate methods exist for it.
  */
 public final class SendLimiter {
 
-  /** With this many messages on their way, senders wait. */
+  /** Senders block while this many messages are queued. */
   public static final int SOFT_LIMIT = 2_000;
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -45,7 +45,7 @@ public final class SendLimiter {
     }
   }
 
-  /** Counts one more message, of a sender that must not wait. */
+  /** Counts one more message without blocking, for a sender that must not wait. */
   public void enterAtOnce() {
     lock.lock();
     try {
@@ -55,7 +55,7 @@ public final class SendLimiter {
     }
   }
 
-  /** A message that was counted has been sent, or has got another owner. */
+  /** Counts one message less, because it has been sent or passed to another queue. */
   public void left() {
     lock.lock();
     try {
@@ -66,7 +66,7 @@ public final class SendLimiter {
     }
   }
 
-  /** Sets how many more messages wait elsewhere, for example for a view to be complete. */
+  /** Sets how many further messages wait elsewhere, for example until a view is complete. */
   public void hold(int messages) {
     lock.lock();
     try {
@@ -79,7 +79,7 @@ public final class SendLimiter {
     }
   }
 
-  /** Ends all waiting, for good. */
+  /** Releases all blocked senders, and turns the limit off permanently. */
   public void open() {
     lock.lock();
     try {

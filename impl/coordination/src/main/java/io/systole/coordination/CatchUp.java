@@ -12,7 +12,7 @@ import io.systole.kernel.NodeName;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Fetches a newer copy from another replica, with one request under way. */
+/** Fetches a newer copy of the store from another replica, one request at a time. */
 final class CatchUp {
   /** A request without a reply is repeated after this time. */
   static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -31,12 +31,12 @@ final class CatchUp {
     image = Optional.empty();
   }
 
-  /** The replica whose image is partly here. */
+  /** The replica from which an image of the store has been partly received. */
   Optional<NodeName> imageSource() {
     return image.map(Image::source);
   }
 
-  /** The next request to {@code source}; none while its reply may still come. */
+  /** The next request to {@code source}; empty while an earlier request may still be answered. */
   Optional<Fetch> next(NodeName source, Position own, Duration now) {
     if (asked
         .filter(
@@ -47,7 +47,7 @@ final class CatchUp {
     image = image.filter(begun -> begun.source().equals(source));
     Fetch.Builder fetch = Fetch.newBuilder().setPosition(own);
     image.ifPresent(begun -> fetch.setImage(begun.position()).setPart(begun.reader().parts()));
-    // On a slow network the late reply to the same request has to count.
+    // A repeated request keeps its number, so that a late reply still counts on a slow network.
     boolean repeated = asked.filter(open -> open.source().equals(source)).isPresent();
     fetch.setNumber(repeated ? numbers : ++numbers);
     asked = Optional.of(new Asked(source, fetch.build(), now));
@@ -64,9 +64,7 @@ final class CatchUp {
         .isPresent();
   }
 
-  /**
-   * Takes a reply that it {@link #expects}, and returns the change of the copy, if there is one.
-   */
+  /** Processes a reply that {@link #expects} accepts. Returns the update of the copy, if any. */
   Optional<StoreEvent> take(NodeName sender, Supply supply) {
     ImageReader reader =
         image

@@ -1,6 +1,6 @@
 package io.systole.coordination;
 
-/** A consent or a restore was not carried out. The message has the reason and the remedy. */
+/** Accepting an old copy or restoring a snapshot failed. The message has reason and remedy. */
 public final class ConsentException extends Exception {
   private static final long serialVersionUID = 1L;
 

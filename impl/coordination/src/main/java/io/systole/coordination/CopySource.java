@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Sends other replicas the records that they have missed. If they are not in its memory, or the
- * copies have diverged, it sends an image, one part per request.
+ * Sends other replicas the records that they have missed. If those records are no longer in memory,
+ * or the copies have diverged, it sends an image of the whole store, one part per request.
  */
 final class CopySource {
-  /** The records in memory: so many bytes, or a quarter of the store's size if that is more. */
+  /** The memory for recent records. A quarter of the store's size is used if that is more. */
   static final long MIN_TAIL_BYTES = 32 << 20;
 
   /** An image whose next part nobody asks for is dropped after this time. */
@@ -29,10 +29,10 @@ final class CopySource {
 
   private static final int MAX_SUPPLY_BYTES = 2 << 20;
 
-  /** Each record and each command takes this much memory beside its bytes. */
+  /** The memory overhead of each record and of each command. */
   private static final int OVERHEAD_BYTES = 256;
 
-  /** Each record, by the position that it follows. */
+  /** The recent records, each keyed by the position before it. */
   private final NavigableMap<Position, JournalRecord> tail = new TreeMap<>(Positions.ORDER);
 
   private final Map<NodeName, Transfer> transfers = new HashMap<>();
@@ -41,7 +41,7 @@ final class CopySource {
 
   private record Transfer(Position position, ImageParts parts, Duration asked) {}
 
-  /** The copy is at this position, and no record has led to it. */
+  /** Forgets all records and transfers, because the copy was replaced by one at this position. */
   void restart(Position position) {
     tail.clear();
     transfers.clear();
@@ -99,7 +99,7 @@ final class CopySource {
     return supply.setComplete(true).build();
   }
 
-  /** The last part again if it was lost, or the next one. */
+  /** Returns the requested part if it is the last part sent (a retry) or the next part. */
   private static Optional<ImageParts> part(ImageParts last, long number) {
     return last.part().getNumber() == number
         ? Optional.of(last)

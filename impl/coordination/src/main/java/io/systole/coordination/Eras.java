@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Carries out an administrator's consent or restore, and reports when the store serves. */
+/** Begins a new era when an administrator accepts an old copy or restores a snapshot. */
 final class Eras {
   /** The other replicas have to fetch and write a restored store within this time. */
   static final Duration LIMIT = Duration.ofMinutes(10);
@@ -31,7 +31,7 @@ final class Eras {
     this.world = world;
   }
 
-  /** Begins an era with these contents, or with those of the present copy. */
+  /** Begins an era with {@code contents}, or with the current copy if none are given. */
   CompletableFuture<Long> begin(Optional<Store> contents) {
     Outlook outlook = replication.outlook();
     Optional<String> obstacle = obstacle(outlook, contents.isPresent());
@@ -45,8 +45,8 @@ final class Eras {
             .setKnown(beats.values().stream().mapToLong(Heartbeat::getRevision).max().orElseThrow())
             .setEpochMillis(millis)
             .build();
-    // Of two eras that begin without knowledge of each other the later one wins, if the clocks are
-    // right. If they are behind, chance keeps the two apart.
+    // If two eras begin independently, the later era wins, provided that the clocks are right. If
+    // the clocks are behind, the random offset keeps the two numbers apart.
     long next = Roster.hellos(beats).newest().getEra() + 1 + Math.floorMod(world.draw(), SPREAD);
     long era = Math.max(next, millis);
     CompletableFuture<Long> revision = new CompletableFuture<>();
@@ -56,14 +56,14 @@ final class Eras {
     return revision;
   }
 
-  /** The first commit of a term. */
+  /** Called at the first commit of a term. It completes a pending consent or restore. */
   void served(Store store) {
     Optional<Begun> done = begun;
     begun = Optional.empty();
     done.ifPresent(one -> one.revision().complete(store.epoch()));
   }
 
-  /** Ends the wait if the store cannot serve, or takes too long. */
+  /** Fails a pending consent or restore if the store cannot serve, or takes too long. */
   void check(Optional<StoreCondition.Waiting> hopeless) {
     if (begun.isPresent()
         && (hopeless.isPresent() || world.now().minus(begun.get().at()).compareTo(LIMIT) > 0)) {

@@ -10,13 +10,13 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The unit of journals and snapshots. A frame has its length, the checksum of the length, the
- * checksum of the content (4 bytes each), and the content.
+ * The framing of journals and snapshots. A frame has the content's length, the checksum of the
+ * length, the checksum of the content (4 bytes each), and the content.
  */
 final class Frames {
   static final int HEAD_BYTES = 3 * Integer.BYTES;
 
-  /** Journals of format 1 have the whole store in one frame. */
+  /** The size limit of a frame. It is large because format 1 has the whole store in one frame. */
   private static final int MAX_BYTES = 256 << 20;
 
   private Frames() {}

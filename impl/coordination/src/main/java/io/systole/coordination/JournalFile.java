@@ -19,17 +19,19 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * One file of journal format 3, open for writing: a line that names the format, the seal, and
- * {@link Frames}. The first frames are the parts of an image, and the others hold records.
+ * One journal file of format 3, open for writing: a line that names the format, the seal, and
+ * {@link Frames}. The first frames are the parts of an image of the store, and the others hold
+ * records.
  *
- * <p>The seal is a length and its checksum. It is set after the file was forced to the disk up to
- * that length. So a fault before it is damage, and a fault after it is a write that never ended.
+ * <p>The seal is a file length and its checksum. It is written after the file was forced to the
+ * disk up to that length. So a bad frame below that length is damage, and a bad frame beyond it is
+ * an unfinished write.
  */
 final class JournalFile implements AutoCloseable {
   static final ByteString FORMAT = ByteString.copyFromUtf8("systole store 3\n");
   static final int SEAL_BYTES = Long.BYTES + Integer.BYTES;
 
-  /** An image is forced in such steps, so that other writes never wait for much of it. */
+  /** An image is forced to the disk in steps of this size, so other writes never wait long. */
   private static final long STEP_BYTES = 4 << 20;
 
   private final FileChannel channel;
@@ -39,7 +41,7 @@ final class JournalFile implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Opens a file, and removes all after its first {@code length} bytes. */
+  /** Opens a file, and truncates it to {@code length} bytes. */
   static JournalFile resume(Path file, long length) throws IOException {
     JournalFile opened =
         new JournalFile(FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE));
@@ -64,7 +66,7 @@ final class JournalFile implements AutoCloseable {
             StandardOpenOption.WRITE));
   }
 
-  /** The length in a seal, unless the seal is damaged. */
+  /** The file length that a seal records; empty if the seal is damaged. */
   static OptionalLong sealed(byte[] seal) {
     if (seal.length < SEAL_BYTES) {
       return OptionalLong.empty();
@@ -75,12 +77,12 @@ final class JournalFile implements AutoCloseable {
         : OptionalLong.empty();
   }
 
-  /** The bytes that are on the disk. Any thread may ask. */
+  /** The number of bytes that have been forced to the disk. Any thread may call this. */
   long size() {
     return forced;
   }
 
-  /** Returns when an empty file has a copy on the disk. */
+  /** Writes a copy of the store into the empty file, and returns when it is on the disk. */
   void begin(Copy copy) throws IOException {
     write(FORMAT.concat(ByteString.copyFrom(seal(0))).asReadOnlyByteBuffer());
     for (ImagePart part : ImageParts.all(copy.store())) {
@@ -93,7 +95,7 @@ final class JournalFile implements AutoCloseable {
     append(List.of(JournalRecord.newBuilder().setCheckpoint(position).build()));
   }
 
-  /** Returns when the records are on the disk. */
+  /** Appends records, and returns when they are on the disk. */
   void append(List<JournalRecord> records) throws IOException {
     for (JournalRecord record : records) {
       write(Frames.of(record));
@@ -101,7 +103,7 @@ final class JournalFile implements AutoCloseable {
     force();
   }
 
-  /** Appends the frames that another file has from {@code from} on, and returns where they end. */
+  /** Appends the frames of {@code other} from offset {@code from}, and returns their end offset. */
   long appendRest(JournalFile other, long from) throws IOException {
     long end = other.size();
     for (long at = from; at < end; ) {
@@ -126,7 +128,7 @@ final class JournalFile implements AutoCloseable {
     }
   }
 
-  /** The seal reaches the disk with the next write, or when the kernel writes it back. */
+  /** Forces the data, then writes the seal, which the next force or the kernel flushes later. */
   private void force() throws IOException {
     channel.force(false);
     forced = channel.position();

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The position that the journal has reached, in a file outside of its folder. It shows that a
- * journal was removed or put back from a backup. The mark is never ahead of an intact journal, and
- * one that can't be read proves nothing.
+ * Records the journal's latest position in a file outside the journal's folder. The mark reveals
+ * that a journal was removed or restored from a backup. It is never ahead of an intact journal. An
+ * unreadable mark proves nothing.
  */
 public final class JournalMark implements AutoCloseable {
   private static final int NUMBERS_BYTES = 4 * Long.BYTES;
@@ -34,13 +34,13 @@ public final class JournalMark implements AutoCloseable {
     }
   }
 
-  /** Whether the journal has been further than this. */
+  /** Whether the mark is ahead of the given position, so that the journal has lost records. */
   public boolean isAheadOf(Position journal) {
     return written.getPromised() > journal.getPromised()
         || Positions.isNewer(written, journal.toBuilder().clearMark().build());
   }
 
-  /** To be called when the journal has the position on its disk. Only a new term is forced. */
+  /** Records a position that the journal has on disk. Only a new term is forced to the disk. */
   public void write(Position position) throws IOException {
     ByteBuffer bytes =
         ByteBuffer.allocate(BYTES)

@@ -21,10 +21,10 @@ import java.util.Optional;
 final class JournalReader {
   private static final String NAME = "systole store ";
 
-  /** Its frames hold lists of records, the first of them a whole image. It has no seal. */
+  /** In format 1, frames hold lists of records, and the first is a whole image. It has no seal. */
   private static final ByteString FORMAT_1 = ByteString.copyFromUtf8(NAME + "1\n");
 
-  /** It is laid out like format 3. Its writers do not count by the voters of a position. */
+  /** Format 2 has the layout of format 3, but its writers ignore the voters in a position. */
   private static final ByteString FORMAT_2 = ByteString.copyFromUtf8(NAME + "2\n");
 
   private final Path file;
@@ -36,9 +36,9 @@ final class JournalReader {
   /**
    * The contents of a journal.
    *
-   * @param length of the file without a torn end
-   * @param commands how many follow the image
-   * @param current whether the file has the present format
+   * @param length the file's length without a torn write at its end
+   * @param commands the number of commands that follow the image
+   * @param current whether the file has the current format
    */
   record Contents(Copy copy, long length, long commands, boolean current) {}
 

@@ -11,11 +11,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
 /**
- * A shorter journal in the making. Another thread writes the image of a copy, and then the records
- * that the old file has got meanwhile. The journal's own thread adds only the last few.
+ * Compacts the journal into a new file. A background thread writes an image of the store, and then
+ * the records appended meanwhile. The journal's own thread adds only the last few records.
  */
 final class JournalRewrite {
-  /** The other thread copies records until so few are left, or for so many rounds. */
+  /** The background thread copies until this few bytes remain, or for {@code MAX_ROUNDS}. */
   private static final long LAST_BYTES = 1 << 20;
 
   private static final int MAX_ROUNDS = 16;
@@ -24,10 +24,10 @@ final class JournalRewrite {
   private final Path path;
   private final JournalFile fresh;
 
-  /** How much of the old file the new one covers. */
+  /** The offset in the old file up to which the background thread has copied. */
   private final CompletableFuture<Long> covered;
 
-  /** Begins with the copy that the old file amounts to now. */
+  /** Starts the rewrite. {@code copy} must be the state at the current end of the old file. */
   JournalRewrite(JournalFile old, Path path, Copy copy, Executor aside) throws IOException {
     this.old = old;
     this.path = path;
@@ -45,7 +45,7 @@ final class JournalRewrite {
     return covered.isDone();
   }
 
-  /** The new file, with all records of the old one. */
+  /** Copies the remaining records of the old file, and returns the new file. */
   JournalFile finish() throws IOException {
     try {
       long _ = fresh.appendRest(old, covered.join());
@@ -55,7 +55,7 @@ final class JournalRewrite {
     }
   }
 
-  /** The other thread ends at its next write. */
+  /** Deletes the new file. The background thread ends at its next write. */
   void abandon() throws IOException {
     fresh.close();
     Files.deleteIfExists(path);

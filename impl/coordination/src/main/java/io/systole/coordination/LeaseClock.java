@@ -17,12 +17,13 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Finds the expired leases. It ends none: a command does that, on all replicas alike. A lease's
- * time counts from when this clock first sees its grant or renewal, which is later than for its
- * holder. The work of a call depends on the leases that changed or are due, not on their number.
+ * Finds the expired leases. It does not end them: a replicated command does that on all replicas. A
+ * lease's time starts when this clock first sees its grant or renewal, so later than for its
+ * holder. The cost of a call depends on the leases that changed or are due, not on the number of
+ * all leases.
  */
 final class LeaseClock {
-  /** Ended leases are dropped when they outnumber the others by this. */
+  /** Entries of ended leases are purged when they outnumber the live leases by this many. */
   private static final int MAX_ENDED = 1024;
 
   private final Map<Long, Deadline> byId = new HashMap<>();
@@ -30,9 +31,7 @@ final class LeaseClock {
       new TreeSet<>(
           Comparator.comparing(Deadline::at).thenComparingLong(one -> one.lease().getId()));
 
-  /**
-   * Leases that were reported as expired. No renewal may succeed while their command is on its way.
-   */
+  /** Leases reported as expired. Renewals fail while the command that ends them is under way. */
   private final Set<LeaseRecord> expired = new HashSet<>();
 
   private final Set<LeaseRecord> orphaned = new LinkedHashSet<>();
@@ -41,7 +40,7 @@ final class LeaseClock {
 
   private record Deadline(LeaseRecord lease, Duration at) {}
 
-  /** No holder could renew for a while, so each has its whole time again. */
+  /** Gives every lease its full time again, after a period in which no holder could renew. */
   void restart() {
     byId.clear();
     byTime.clear();
@@ -49,7 +48,7 @@ final class LeaseClock {
     seenStamp = -1;
   }
 
-  /** The holders on a node are off. */
+  /** Marks the leases of a fenced node as due, because their holders are off. */
   void fenced(NodeName node, Store store) {
     store.leases().values().stream()
         .filter(lease -> lease.getNode().equals(node.value()))
@@ -57,9 +56,9 @@ final class LeaseClock {
   }
 
   /**
-   * Takes a renewal that is not in the log. One that changes the lease's node needs the log.
+   * Records a renewal that bypasses the log. A renewal that changes the lease's node needs the log.
    *
-   * @param lease as the store has it now
+   * @param lease the lease as the store has it now
    * @return false if the lease was reported as due, so that the holder must count it as ended
    */
   boolean renewed(LeaseRecord lease, Duration now) {
@@ -73,7 +72,7 @@ final class LeaseClock {
   /**
    * The leases that should end.
    *
-   * @param leading whether this node reports those whose time is over. One node is enough for that
+   * @param leading whether this node also reports the leases that timed out; one node suffices
    */
   List<LeaseRecord> due(Store store, Duration now, boolean leading) {
     follow(store, now);

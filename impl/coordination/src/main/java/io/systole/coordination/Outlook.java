@@ -24,10 +24,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The conclusions of a replica from the heartbeats of one moment: whether it calls a round, why it
- * waits, and whether it takes an administrator's consent.
+ * A replica's conclusions from the current heartbeats: whether it calls a round, why it does not
+ * serve, and whether an administrator may accept its copy.
  *
- * @param own the heartbeat that it would send now
+ * @param own the heartbeat that this replica would send now
  */
 record Outlook(
     StoreReplica machine, ReplicaState state, Roster roster, Heartbeat own, Duration now) {
@@ -37,7 +37,7 @@ record Outlook(
   /** The members of the round that this replica has to call now, if any. */
   Optional<Set<NodeName>> membersToCall() {
     Map<NodeName, Heartbeat> ready = roster.ready(own, now);
-    // A replica that has served does not wait for a newcomer. Any other may be the outdated one.
+    // A replica that has served does not wait for a newcomer. Others wait: they may be outdated.
     boolean waits =
         roster.awaited(now).stream().anyMatch(peer -> !state.inStep() || roster.isInLatest(peer));
     return isQuorate()
@@ -71,7 +71,7 @@ record Outlook(
             : StoreCondition.Reason.NEEDS_PEER);
   }
 
-  /** The reason in sentences, with the remedy. */
+  /** Explains a reason to the administrator, with the remedy. */
   String text(StoreCondition.Reason reason) {
     return switch (reason) {
       case OUT -> "This replica has not joined the others yet.";
@@ -88,7 +88,7 @@ record Outlook(
     };
   }
 
-  /** Why a copy that may be old cannot be accepted now, although the store waits for that. */
+  /** Why the administrator cannot accept a possibly old copy now, although the store needs it. */
   Optional<String> obstacleToConsent() {
     Set<NodeName> unknown = new TreeSet<>(state.view().orElseThrow().nodes());
     unknown.removeAll(reachable().keySet());
@@ -110,7 +110,7 @@ record Outlook(
         && (Quorum.majority(voters).isMetBy(others) || (voters.size() == 2 && missing().isEmpty()));
   }
 
-  /** The heartbeats of all replicas that answer, with this one. */
+  /** The heartbeats of all replicas that answer, including this replica. */
   Map<NodeName, Heartbeat> reachable() {
     Map<NodeName, Heartbeat> beats = roster.answering(now);
     beats.put(machine.self(), own);
@@ -131,7 +131,7 @@ record Outlook(
     }
     Heartbeat beat = peer == null ? own : peer.beat();
     Position at = beat.getHello().getPosition();
-    // Within a term a confirmation may be more recent than the heartbeat.
+    // Within a term, a replica's confirmation of a write may be newer than its heartbeat.
     Optional<Long> stored =
         state.round().filter(ViewRound::isOpen).map(round -> round.stored().get(node));
     long index = Math.max(at.getIndex(), stored.orElse(0L));
@@ -149,7 +149,7 @@ record Outlook(
         beat.getBytes());
   }
 
-  /** Whether the present term has ended its change of the voters, and the next would make one. */
+  /** Whether no change of the voters is under way, and a new term would change the voters. */
   private boolean isChangeDue(Map<NodeName, Heartbeat> ready) {
     Position at = state.copy().position();
     return at.getFormerCount() == 0
@@ -157,7 +157,7 @@ record Outlook(
         && !TermPlan.of(Roster.hellos(ready)).appliedTo(at).equals(at);
   }
 
-  /** The voters whose replicas do not answer, with those from before a change that is under way. */
+  /** The voters whose replicas do not answer, including former voters during a change. */
   private Set<NodeName> missing() {
     Hellos hellos = Roster.hellos(reachable());
     return Sets.difference(
@@ -212,7 +212,7 @@ record Outlook(
         + ".";
   }
 
-  /** The heartbeats may be older than the promises of the round. */
+  /** Whether a round is past its greeting phase, which the heartbeats may not show yet. */
   private boolean isForming() {
     return state
         .round()

@@ -15,8 +15,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The reads and lease renewals of this node's clients. One probe is under way, and the reads that
- * come meanwhile share the next one. Each read then waits until the probe's index is committed.
+ * Queues the reads and lease renewals of this node's clients. A probe asks other replicas for their
+ * last log index. One probe runs at a time, and the reads that arrive meanwhile share the next
+ * probe. Each read then waits until its probe's index is committed.
  */
 final class ReadQueue {
   private static final int MAX_READS = 16_384;
@@ -46,7 +47,7 @@ final class ReadQueue {
     return read.result();
   }
 
-  /** The probe to send now. */
+  /** The next probe to send; empty if a probe is under way or no read waits. */
   Optional<Probe> nextProbe() {
     if (probe.isPresent() || unsent.isEmpty()) {
       return Optional.empty();
@@ -79,7 +80,7 @@ final class ReadQueue {
     }
   }
 
-  /** The round has ended, and its indexes mean nothing in the next. */
+  /** Requeues all pending reads after a round has ended, because its indexes are now invalid. */
   void askAgain() {
     probe = Optional.empty();
     while (!probed.isEmpty()) {

@@ -33,7 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Drives the machines of a replica: its messages, its rounds, and its catching up. */
+/** Drives the state machines of a replica: routes messages, starts rounds, and catches up. */
 final class Replication {
   private static final ReadinessMachine READINESS = new ReadinessMachine(Roster.SILENCE);
 
@@ -49,7 +49,7 @@ final class Replication {
   private ReadinessState readiness = ReadinessState.INITIAL;
   private ConfirmationMachine.State withheld = ConfirmationMachine.State.NONE;
 
-  /** Receives the events that concern clients. It must not call back. */
+  /** Receives the events that concern clients. A listener must not call the replication. */
   interface Listener {
     void roundEnded();
 
@@ -60,7 +60,7 @@ final class Replication {
 
     void confirmed(StoreEffect.Confirm confirm);
 
-    /** A member renews leases in the present term. */
+    /** A probe has arrived from a member of the current term. It may renew leases. */
     void probed(Probe probe);
   }
 
@@ -151,7 +151,7 @@ final class Replication {
     review();
   }
 
-  /** Must come before any work that a pause of this process has made unsafe. */
+  /** Detects a pause of this process. Call it before any work that a pause makes unsafe. */
   void noticePause() {
     note(new ReadinessEvent.Woke(world.now(), !roster.peers().isEmpty(), state.round()));
   }
@@ -163,7 +163,7 @@ final class Replication {
     return accepted;
   }
 
-  /** Any entry ends a change of the voters. So the leader of a new term adds one without effect. */
+  /** Completes a pending change of the voters. Any entry does that, so the leader adds a no-op. */
   void endChange() {
     if (state.copy().position().getFormerCount() > 0
         && state.round().filter(round -> round.leader().equals(machine.self())).isPresent()) {
@@ -282,7 +282,7 @@ final class Replication {
     return roster.ahead(state.copy().position(), now).isPresent();
   }
 
-  /** The disk sets the pace: the next request waits until the last reply is written. */
+  /** Requests missing records, but only once the previous reply is on the disk. */
   private void fetch() {
     Optional<NodeName> from = wantedSource();
     if (from.isEmpty()) {
@@ -303,7 +303,8 @@ final class Replication {
           .filter(round -> round.isGreeted() && Positions.isNewer(round.hellos().newest(), own))
           .map(round -> round.hellos().source());
     }
-    // An image may take longer than a view, and its source needs a moment to greet the next.
+    // Keep the source of a partly received image: the transfer may outlast a view, and the source
+    // needs a moment for its first heartbeat in the next view.
     Duration now = world.now();
     return catchUp
         .imageSource()
@@ -317,7 +318,7 @@ final class Replication {
       Optional<StoreEvent> change = catchUp.take(sender, supply);
       boolean taken = change.map(this::step).orElse(true);
       note(new ReadinessEvent.Supplied(taken && supply.getComplete(), world.now()));
-      // After a reply that has brought nothing the next request waits for a tick.
+      // After an empty reply, the next request waits for a tick.
       if (taken && (change.isPresent() || supply.hasPart())) {
         review();
       }

@@ -20,11 +20,11 @@ import java.util.TreeMap;
 import org.pcollections.TreePMap;
 
 /**
- * Finds out by heartbeats which replicas work, and chooses the members of rounds. The first of the
- * replicas that are ready calls them together. A wrong choice costs time, and never safety.
+ * Tracks by heartbeats which replicas work, and chooses the members of rounds. The ready replica
+ * with the lowest name calls the round. A wrong choice costs time, but never safety.
  */
 final class Roster {
-  /** A replica that sends nothing for so long is left out. */
+  /** A replica that is silent for this time is left out of rounds. */
   static final Duration SILENCE = Duration.ofSeconds(2);
 
   private static final Comparator<Round> ORDER =
@@ -46,7 +46,7 @@ final class Roster {
       seen = joined;
     }
 
-    /** Its last heartbeat, or an empty one. */
+    /** The peer's last heartbeat, or an empty heartbeat if none has arrived. */
     Heartbeat beat() {
       return beat;
     }
@@ -76,7 +76,7 @@ final class Roster {
     }
   }
 
-  /** This process has stood still, so the silence of the others means nothing. */
+  /** Restarts the peers' silence timers after a pause of this process. */
   void resumed(Duration now) {
     for (Peer peer : peers.values()) {
       peer.seen = now;
@@ -97,7 +97,7 @@ final class Roster {
     return latest;
   }
 
-  /** Takes note of a round, and returns whether it is later than all others. */
+  /** Records a round, and returns whether it is later than all known rounds. */
   boolean learn(Round round) {
     boolean later = ORDER.compare(round, latest) > 0;
     if (later) {
@@ -106,13 +106,13 @@ final class Roster {
     return later;
   }
 
-  /** The number of the next message to a peer. */
+  /** The sequence number of the next message to a peer. */
   long nextSequence(NodeName to) {
     Peer peer = peers.get(to);
     return peer == null ? 0 : ++peer.sent;
   }
 
-  /** Takes note of a message, and returns whether it follows the sender's previous one. */
+  /** Records a message, and returns whether it follows the sender's previous message. */
   boolean received(NodeName sender, ReplicaMessage message, Duration now) {
     Peer peer = Objects.requireNonNull(peers.get(sender));
     boolean follows = message.getSequence() == peer.received + 1;
@@ -155,8 +155,8 @@ final class Roster {
   }
 
   /**
-   * The replicas for the next round. One that does not know yet that it was left out only believes
-   * that it is ready.
+   * The replicas that are ready for the next round. A replica that reports itself ready is omitted
+   * if it does not know yet that the latest round left it out.
    */
   Map<NodeName, Heartbeat> ready(Heartbeat own, Duration now) {
     Map<NodeName, Heartbeat> beats = answering(now);
@@ -169,7 +169,7 @@ final class Roster {
     return beats;
   }
 
-  /** Whether the latest round has just these members, and none of them has given it up. */
+  /** Whether the latest round has exactly these members, and no member has given the round up. */
   boolean isSettled(Map<NodeName, Heartbeat> ready) {
     return latest.getView().equals(view)
         && latest.getMembersCount() == ready.size()

@@ -32,7 +32,7 @@ public final class SnapshotFile {
   private static final int BLOCK_BYTES = 512;
   private static final int SUM_BYTES = 32;
 
-  /** The database files of etcd have this number after the 16 bytes of their first page's head. */
+  /** etcd's database files have this magic number after the 16-byte header of the first page. */
   private static final ByteString ETCD_MAGIC = ByteString.fromHex("edda0ced");
 
   private static final int START_BYTES = 16 + ETCD_MAGIC.size();
@@ -40,10 +40,10 @@ public final class SnapshotFile {
   private SnapshotFile() {}
 
   /**
-   * The contents of a whole snapshot.
+   * The summary of a complete snapshot.
    *
-   * @param bytes of its keys and leases, as they count for the limit
-   * @param sha256 the checksum at its end
+   * @param bytes the size of the keys and leases, as it counts for the store's limit
+   * @param sha256 the checksum at the end of the file
    */
   public record Summary(long revision, long keys, long bytes, long fileBytes, String sha256) {}
 
@@ -53,7 +53,7 @@ public final class SnapshotFile {
     void take(byte[] part) throws E;
   }
 
-  /** A file that is no whole snapshot. The message continues a sentence after the file's name. */
+  /** The file is not a complete snapshot. The message is worded to follow the file's name. */
   public static final class Unusable extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -63,8 +63,8 @@ public final class SnapshotFile {
   }
 
   /**
-   * The bytes of the file in pieces of about 1 MiB, at most 2 MiB and a half. Each is made when it
-   * is asked for, on any thread.
+   * The bytes of the snapshot file in pieces of about 1 MiB, at most 2.5 MiB. Each piece is created
+   * on demand, on any thread.
    */
   public static Iterator<ByteString> pieces(Store store) {
     Iterator<ImagePart> parts = ImageParts.all(store.withoutHistory()).iterator();
@@ -101,16 +101,17 @@ public final class SnapshotFile {
     return reader.get().store().orElseThrow();
   }
 
-  /** Whether the input begins as a snapshot of Systole or of etcd does. */
+  /** Whether the input begins like a snapshot of Systole or of etcd. */
   public static boolean isRecognised(InputStream in) throws IOException {
     ByteString start = ByteString.copyFrom(in.readNBytes(START_BYTES));
     return start.startsWith(ByteString.copyFromUtf8(NAME)) || isOfEtcd(start);
   }
 
   /**
-   * Checks a snapshot with the memory for one part. The parts count only if this returns.
+   * Checks a snapshot, with one part in memory at a time. The parts passed to {@code parts} are
+   * valid only if this method returns normally.
    *
-   * @throws Unusable if the input is cut, damaged, or no snapshot of Systole
+   * @throws Unusable if the input is truncated, damaged, or not a snapshot of Systole
    */
   public static <E extends Exception> Summary scan(InputStream source, Parts<E> parts)
       throws IOException, E {

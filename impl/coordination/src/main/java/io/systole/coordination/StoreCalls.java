@@ -37,10 +37,10 @@ import java.util.logging.Logger;
 /**
  * The store's operations for one client. Only the server's thread may call them.
  *
- * @param user empty if the client may use all leases
- * @param prefix of the keys that it may use
- * @param local whether it runs on this node, so that its leases may end when the node is fenced
- * @param socket whether it uses the local socket, which has a reserve in a full store
+ * @param user the client's user name; empty if the client may use all leases
+ * @param prefix the prefix of the keys that the client may use
+ * @param local whether the client runs on this node, so that a fencing may end its leases
+ * @param socket whether the client uses the local socket, which has a reserve in a full store
  */
 public record StoreCalls(
     StoreServer server,
@@ -88,7 +88,7 @@ public record StoreCalls(
         .thenApply(done -> done.answer().toBuilder().setHeader(header(done.store())).build());
   }
 
-  /** Ends the history of the keys that the client may use. */
+  /** Discards the history before a revision, for the keys that the client may use. */
   public CompletableFuture<HeaderResponse> compact(CompactRequest request) {
     return server
         .submit(command().setCompact(request.getRevision()).setPrefix(prefix))
@@ -105,7 +105,7 @@ public record StoreCalls(
         .thenApply(done -> lease(done.store(), id).build());
   }
 
-  /** The answer for a lease that has ended has no time. */
+  /** Renews a lease. If the lease has ended, the answer has a TTL of 0. */
   public CompletableFuture<LeaseResponse> renew(LeaseRequest request) {
     return server
         .submit(command().setRenew(request.getID()))
@@ -158,12 +158,12 @@ public record StoreCalls(
         .build();
   }
 
-  /** The number by which clients know a cluster or a node. */
+  /** The numeric id of a cluster or a node in etcd's interface. */
   public static long id(String name) {
     return Hashing.farmHashFingerprint64().hashString(name, StandardCharsets.UTF_8).asLong();
   }
 
-  /** Why a call has failed. A defect is logged, and the client may try again. */
+  /** Maps a failure to the client's error. An unexpected one is logged, and invites a retry. */
   public static StoreError error(Throwable failure) {
     if (Throwables.getRootCause(failure) instanceof StoreException refused) {
       return refused.error();

@@ -9,10 +9,10 @@ import java.util.Optional;
  * The condition of the store, as one replica sees it.
  *
  * @param waiting why this replica answers no requests; empty while it serves
- * @param leader the node that numbers the entries; empty while this replica waits
+ * @param leader the node that numbers the log entries; empty while this replica waits
  * @param members the nodes whose replicas count for a majority; none until a term records them
  * @param changing whether the last change of the members is unfinished
- * @param replicas this one and those of the other nodes that are up, by name
+ * @param replicas the replicas of all nodes that are up, including this node, sorted by name
  * @param warnings sentences about faults that do not stop the store, each with its remedy
  */
 public record StoreCondition(
@@ -32,7 +32,7 @@ public record StoreCondition(
     NO_QUORUM,
     /** A replica that the store needs is in the group and does not answer. */
     NEEDS_PEER,
-    /** The newest copy in reach may be old. The store waits for more replicas, or for consent. */
+    /** The newest reachable copy may be old. More replicas or an administrator must confirm it. */
     NEEDS_CONSENT,
     /** The replica has left the group, usually because of its disk. */
     OUT
@@ -44,28 +44,28 @@ public record StoreCondition(
    * @param text sentences for the administrator, with the remedy
    */
   public record Waiting(Reason reason, String text) {
-    /** Whether the replica needs more than time. */
+    /** Whether the cause persists, so that waiting alone does not help. */
     public boolean isLasting() {
       return reason != Reason.STARTING && reason != Reason.CATCHING_UP;
     }
   }
 
-  /** The part that a replica has in the store. */
+  /** How a replica takes part in the store. */
   public enum Standing {
-    /** It is a member of the present term. */
+    /** The replica is a member of the current term. */
     IN,
-    /** It answers, but is in no term: it waits or catches up. */
+    /** The replica answers, but is in no term: it waits or catches up. */
     OUT,
-    /** Its process is in the group and does not answer. */
+    /** The replica's process is in the group, but does not answer. */
     SILENT,
-    /** Its node is up, and its process is not in the group. */
+    /** The replica's node is up, but its process is not in the group. */
     ABSENT
   }
 
   /**
-   * One replica. The numbers are the last that it has reported, or 0.
+   * One replica, with the numbers that it has last reported, or 0.
    *
-   * @param index of its last entry
+   * @param index the index of its last log entry
    * @param lag how many entries it is behind the newest copy
    * @param bytes the size of its keys and leases
    */

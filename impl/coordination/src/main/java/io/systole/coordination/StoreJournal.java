@@ -18,14 +18,14 @@ import java.util.concurrent.Executor;
 import java.util.logging.Logger;
 
 /**
- * A replica's copy on the disk: an image, and the records since. When the records outweigh the
- * store, another thread writes a new file while this one takes further records. For one thread.
+ * A replica's copy on the disk: an image of the store, and the records since. When the records
+ * outweigh the store, a background thread compacts the file. This class is not thread-safe.
  */
 public final class StoreJournal implements AutoCloseable {
-  /** A journal is written anew when it has this more than twice the size of its store. */
+  /** The journal is rewritten when it exceeds twice the store's size by this many bytes. */
   private static final long GROWTH_BYTES = 8 << 20;
 
-  /** At a start, a command takes about as long as this many bytes of an image. */
+  /** Replaying a command at startup takes about as long as reading this many image bytes. */
   private static final long COMMAND_BYTES = 512;
 
   private final Path file;
@@ -34,7 +34,7 @@ public final class StoreJournal implements AutoCloseable {
   private long commands;
   private Optional<JournalRewrite> rewriting = Optional.empty();
 
-  /** A journal that can take records, and the copy that it had. */
+  /** A journal that is open for appending, and the copy that was read from it. */
   public record Opened(StoreJournal journal, Copy copy) {}
 
   /** A journal that has lost records which were on the disk. They may have been acknowledged. */
@@ -54,12 +54,12 @@ public final class StoreJournal implements AutoCloseable {
     }
   }
 
-  /** Replaces the file by one with {@code copy}. */
+  /** Creates a journal that contains {@code copy}, replacing any existing file. */
   public StoreJournal(Path file, Copy copy) throws IOException {
     this(file, copy, StoreJournal::inNewThread);
   }
 
-  /** As above. The executor writes new files, and closes old ones. */
+  /** Creates a journal with {@code copy}. {@code aside} writes new files and closes old files. */
   StoreJournal(Path file, Copy copy, Executor aside) throws IOException {
     this(file, write(file, copy), aside);
   }
@@ -71,10 +71,10 @@ public final class StoreJournal implements AutoCloseable {
   }
 
   /**
-   * Reads a journal and continues it. It makes a missing one, migrates an older format, and removes
-   * a torn end.
+   * Reads a journal and opens it for appending. It creates a missing journal, migrates an older
+   * format, and removes a torn write at the end.
    *
-   * @throws Damaged and leaves the file as it is
+   * @throws Damaged if records are lost; the file is left unchanged
    */
   public static Opened open(Path file) throws IOException {
     if (Files.notExists(file)) {
@@ -100,7 +100,7 @@ public final class StoreJournal implements AutoCloseable {
     return Files.notExists(file) ? Copy.EMPTY : JournalReader.read(file).copy();
   }
 
-  /** Returns when all is on the disk. Entries that only read need not be. */
+  /** Appends the records that change the store, and returns when they are on the disk. */
   public void append(List<StoreEffect.Save> saves) throws IOException {
     List<JournalRecord> records =
         saves.stream().map(StoreEffect.Save::record).filter(StoreJournal::changes).toList();
@@ -110,9 +110,9 @@ public final class StoreJournal implements AutoCloseable {
   }
 
   /**
-   * Returns when the records are on the disk.
+   * Appends records, and returns when they are on the disk.
    *
-   * @param copy the state that the journal amounts to with them
+   * @param copy the state after these records
    */
   public void append(List<JournalRecord> records, Copy copy) throws IOException {
     if (rewriting.filter(JournalRewrite::isReady).isPresent()) {
@@ -127,14 +127,13 @@ public final class StoreJournal implements AutoCloseable {
     }
   }
 
-  /** Returns when the journal holds this copy and nothing else. The time grows with its size. */
+  /** Replaces the whole journal by {@code copy}. It blocks for longer the larger the copy is. */
   public void replace(Copy copy) throws IOException {
     abandonRewriting();
     use(write(file, copy));
     commands = 0;
   }
 
-  /** The size of the file. */
   public long bytes() {
     return open.size();
   }
@@ -145,7 +144,7 @@ public final class StoreJournal implements AutoCloseable {
     open.close();
   }
 
-  /** Whether a record has to outlive the process. */
+  /** Whether a record changes the state, and so has to be written to the disk. */
   public static boolean changes(JournalRecord record) {
     return !record.hasEntry()
         || record.getEntry().getCommandsList().stream()
@@ -167,7 +166,7 @@ public final class StoreJournal implements AutoCloseable {
     }
   }
 
-  /** Closing the old file frees its blocks, which can take long. */
+  /** Switches files. Closing the old file frees its blocks, which is slow, so it runs aside. */
   private void use(JournalFile next) {
     JournalFile old = open;
     open = next;
@@ -206,7 +205,7 @@ public final class StoreJournal implements AutoCloseable {
     return file.resolveSibling(file.getFileName() + ".new");
   }
 
-  /** Without a further thread, the journal's own does the work and is late once. */
+  /** Runs the work in a new thread. If none can be started, the caller runs it and is delayed. */
   private static void inNewThread(Runnable work) {
     try {
       Threads.start("store-rewrite", work);

@@ -38,7 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The shell of a replica, the same in production and in simulation. For one thread. */
+/** The shell of a replica, in production and in simulation. Only one thread may use it. */
 public final class StoreServer {
   /** How often {@link #tick} is to be called. */
   public static final Duration TICK = Duration.ofMillis(200);
@@ -64,34 +64,33 @@ public final class StoreServer {
   private long expiringIndex;
   private Optional<String> outBecause = Optional.empty();
 
-  /** Whether the present term has committed its beginning. */
+  /** Whether the current term has committed its first record. */
   private boolean current;
 
   private boolean hasServed;
   private boolean replaced;
   private boolean settling;
 
-  /** Whether requests fail at once, since no term is in sight. */
+  /** Whether requests fail at once, because no term can be expected soon. */
   private boolean hopeless = true;
 
   /** The server's environment. No call blocks or calls back. */
   public interface World {
-    /** A clock that never jumps. */
+    /** The time of a monotonic clock. */
     Duration now();
 
     /** The time of day. */
     long epochMillis();
 
-    /** A random number. */
     long draw();
 
-    /** Sends to another replica. Messages may be lost or overtaken, at the cost of a new round. */
+    /** Sends to another replica. A lost or reordered message is safe, but costs a new round. */
     void send(NodeName to, ReplicaMessage message);
 
-    /** Writes in the order of the calls, and reports the last of each write to {@link #saved}. */
+    /** Writes records in call order, and passes the last of each batch to {@link #saved}. */
     void save(StoreEffect.Save save);
 
-    /** Keeps a displaced store in a file, before any later save is written. */
+    /** Saves a store that is about to be replaced to a file, before any later save is written. */
     void setAside(Store store);
 
     /** Sentences about faults of the disk or the network that do not stop the store. */
@@ -105,13 +104,13 @@ public final class StoreServer {
     this.eras = new Eras(replication, world);
   }
 
-  /** Begins as a new process would. To be called before the node joins the group. */
+  /** Resets the state to that of a new process. Call it before the node joins the group. */
   public void reset(Copy copy) {
     outBecause = Optional.empty();
     forget(copy);
   }
 
-  /** The node has left the group. The reason continues a sentence. */
+  /** The node has left the group. {@code reason} is a clause for the status message. */
   public void left(String reason) {
     outBecause = Optional.of("This replica has left the store: " + reason + ".");
     forget(state().copy());
@@ -127,7 +126,7 @@ public final class StoreServer {
     judge();
   }
 
-  /** The engine's configuration has changed. */
+  /** The list of nodes in the engine's configuration has changed. */
   public void listed(Listing listing) {
     replication.step(new StoreEvent.NodesListed(listing));
     tick();
@@ -149,12 +148,12 @@ public final class StoreServer {
   }
 
   /**
-   * A fencing has succeeded. It does not affect a replica that has joined since it began.
+   * A fencing has succeeded. It is ignored if the node's replica has joined since it began.
    *
-   * @param age how long ago it began, at most
+   * @param age an upper bound for the time since the fencing began
    */
   public void fenced(NodeName node, Duration age) {
-    // A voter that this process has never seen has not joined since its own start.
+    // A voter that this process has never seen cannot have joined since this process did.
     boolean voter = state().copy().position().getVotersList().contains(node.value());
     Duration joined = joinedAt.get(voter && !joinedAt.containsKey(node) ? self() : node);
     if (joined != null
@@ -167,9 +166,9 @@ public final class StoreServer {
   }
 
   /**
-   * Has a command done. The result comes on this thread, or fails with a {@link StoreException}. A
-   * transaction that only reads takes no entry of the log. Nor does a renewal, unless it moves the
-   * lease to another node.
+   * Executes a command. The future completes on this thread, or fails with a {@link
+   * StoreException}. A read-only transaction needs no log entry. A renewal needs a log entry only
+   * if it moves the lease to another node.
    */
   public CompletableFuture<Applied> submit(StoreCommand.Builder command) {
     if (command.hasTxn() && onlyReads(command.getTxn())) {
@@ -186,9 +185,9 @@ public final class StoreServer {
   }
 
   /**
-   * The store with every write that was acknowledged before.
+   * Returns the store with every write that was acknowledged before the call.
    *
-   * @param stale whether this node's newest committed store will do
+   * @param stale whether this node's newest committed store is enough, although it may lag
    */
   public CompletableFuture<Applied> read(boolean stale) {
     return stale && current && !hopeless
@@ -197,8 +196,8 @@ public final class StoreServer {
   }
 
   /**
-   * This node's own copy, also while the store waits. Before its first term a process has only its
-   * journal, whose last writes may not have been acknowledged.
+   * Returns this node's own copy, even while the store does not serve. Before its first term a
+   * process has only its journal, whose last writes may not have been acknowledged.
    */
   public CompletableFuture<Applied> readOwnCopy() {
     Copy copy = state().copy();
@@ -212,7 +211,7 @@ public final class StoreServer {
     judge();
     failBefore(world.now().minus(PATIENCE));
     if (current) {
-      // The member that was asked may be sick.
+      // Repeat the open probe, because the member that was asked may be sick.
       reads.underWay().ifPresent(probe -> replication.step(new StoreEvent.Probed(probe)));
       expireLeases();
       settle();
@@ -220,18 +219,18 @@ public final class StoreServer {
     notifyObservers();
   }
 
-  /** Runs {@code observer} at each new revision and each tick, until the result is run. */
+  /** Runs {@code observer} at each new revision and tick. Run the result to unsubscribe. */
   public Runnable observe(Runnable observer) {
     observers.add(observer);
     return () -> observers.remove(observer);
   }
 
-  /** Counts only after a request has succeeded. */
+  /** The newest committed store. It is meaningful only after a request has succeeded. */
   public Store committed() {
     return committed;
   }
 
-  /** Cheap enough for each tick. */
+  /** The store's condition as this replica sees it. The call is cheap enough for each tick. */
   public StoreCondition condition() {
     Outlook outlook = replication.outlook();
     Optional<StoreCondition.Waiting> waiting = waiting(outlook);
@@ -244,7 +243,6 @@ public final class StoreServer {
         world.warnings());
   }
 
-  /** The term of this replica's copy. */
   public long term() {
     return state().copy().position().getTerm();
   }
@@ -255,18 +253,18 @@ public final class StoreServer {
   }
 
   /**
-   * The administrator accepts the newest copy in reach, although it may be old.
+   * The administrator accepts the newest reachable copy, although it may be old.
    *
-   * @return the revision after the jump, once the store serves; or a {@link ConsentException}
+   * @return the new revision, once the store serves; or a {@link ConsentException}
    */
   public CompletableFuture<Long> accept() {
     return beginEra(Optional.empty());
   }
 
   /**
-   * Replaces the contents on all replicas, also where the store waits for consent.
+   * Replaces the contents on all replicas, even while the store waits for consent.
    *
-   * @param contents as they were saved; this method lets the revision jump
+   * @param contents the store as it was saved; this method makes its revision jump forward
    * @return the revision after the jump, once the store serves; or a {@link ConsentException}
    */
   public CompletableFuture<Long> restore(Store contents) {
@@ -340,8 +338,8 @@ public final class StoreServer {
   }
 
   /**
-   * The leader puts an expiry into the log at once. So its reply to a later renewal has that index,
-   * and the holder finds the lease ended.
+   * Ends the due leases. The leader logs an expiry at once, so its reply to a later renewal
+   * includes the index of that entry, and the holder finds the lease ended.
    */
   private void expireLeases() {
     boolean leading = state().round().orElseThrow().leader().equals(machine.self());
@@ -366,7 +364,7 @@ public final class StoreServer {
             new StoreCondition.Waiting(reason, outBecause.orElseGet(() -> outlook.text(reason))));
   }
 
-  /** Decides whether requests may wait. */
+  /** Decides whether requests may wait for a term or must fail at once, and acts on that. */
   private void judge() {
     Optional<StoreCondition.Waiting> lasting =
         waiting(replication.outlook()).filter(StoreCondition.Waiting::isLasting);
@@ -423,7 +421,7 @@ public final class StoreServer {
 
   private void renew(Probe probe) {
     for (long id : probe.getLeasesList()) {
-      // A lease that the clock refuses has its expiry in the log.
+      // The result is ignored: if the clock refuses a renewal, the expiry is in the log.
       state().copy().store().lease(id, "").ifPresent(lease -> leases.renewed(lease, world.now()));
     }
   }

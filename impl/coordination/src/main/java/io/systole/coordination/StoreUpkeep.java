@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the commands by which the leader gives the store its limits and ends old history. Only
- * commands change the store, so all replicas agree. Every replica runs this, so that a new leader
- * knows the age of the revisions. For one thread.
+ * Creates the commands with which the leader sets the store's limits and discards old history. Only
+ * commands change the store, so all replicas agree. Every replica runs this class, so that a new
+ * leader knows the age of the revisions. Only one thread may use it.
  */
 public final class StoreUpkeep {
-  /** History ends in this many steps per period, so it lasts that fraction longer at most. */
+  /** Old history is discarded this often per retention period, so it lasts 1/256 longer at most. */
   private static final int STEPS = 256;
 
   private final StoreLimits limits;
@@ -28,13 +28,13 @@ public final class StoreUpkeep {
   private long epoch;
   private boolean submitted;
 
-  /** The store had this revision at that time. */
+  /** The store's revision at a point in time. */
   private record Sample(Duration at, long revision) {}
 
   /**
-   * Takes the settings of this node. They count while it leads.
+   * Takes this node's settings, which apply while this node leads.
    *
-   * @param applications by prefix: the bytes of its own room, or 0
+   * @param applications each application's own quota in bytes, or 0, by key prefix
    */
   public StoreUpkeep(long maxBytes, Map<String, Long> applications, Duration history) {
     StoreLimits.Builder all = StoreLimits.newBuilder().setMaxBytes(maxBytes);

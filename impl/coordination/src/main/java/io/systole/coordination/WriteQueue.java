@@ -21,12 +21,12 @@ final class WriteQueue {
   private static final long MAX_WAITING_BYTES = 16 << 20;
   private static final int MAX_BATCH_BYTES = 1 << 20;
 
-  /** Commands that come while so many batches are under way share the next one. */
+  /** The most batches under way at once. Further commands wait and share the next batch. */
   private static final int MAX_BATCHES = 4;
 
   /**
-   * Each batch costs every replica messages and a forced write. So a batch waits for those under
-   * way unless it has this many commands or bytes.
+   * Each batch costs every replica messages and a forced write. So a batch waits until no other
+   * batch is under way, unless it has this many commands or bytes.
    */
   private static final int FULL_COMMANDS = 8;
 
@@ -47,7 +47,7 @@ final class WriteQueue {
     }
   }
 
-  /** The log may still have commands of an earlier process, so each begins at another number. */
+  /** Numbers commands from a random start: the log may hold commands of an earlier process. */
   void numberFrom(long random) {
     numbers = random >>> 2;
   }
@@ -91,7 +91,7 @@ final class WriteQueue {
     });
   }
 
-  /** A new term has committed its beginning. The sent commands that it lacks will never be done. */
+  /** Requeues the sent commands when a new term has begun without them, so they are lost. */
   void sendAgain() {
     batches.clear();
     while (!sent.isEmpty()) {

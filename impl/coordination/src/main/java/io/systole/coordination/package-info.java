@@ -1,4 +1,4 @@
-/** The shell of the store: requests that wait, the clock of leases, watches, the journal. */
+/** The shell of the store: request queues, the clock of leases, watches, and the journal. */
 @NullMarked
 package io.systole.coordination;
 

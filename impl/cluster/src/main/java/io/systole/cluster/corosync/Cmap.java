@@ -17,10 +17,10 @@ final class Cmap implements AutoCloseable {
   private static final int CMAP_MAP_ICMAP = 0;
   private static final int CMAP_MAP_STATS = 1;
 
-  /** More than a key name has. */
+  /** The buffer size for a key name, larger than any key name. */
   private static final int KEY_BYTES = 256;
 
-  /** More than a name has. */
+  /** The buffer size for a string value, larger than any node name. */
   private static final int VALUE_BYTES = 1024;
 
   private static final String NODES = "nodelist.node.";

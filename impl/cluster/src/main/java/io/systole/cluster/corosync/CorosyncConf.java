@@ -24,10 +24,10 @@ import java.util.stream.Stream;
  */
 public final class CorosyncConf {
 
-  /** Where Corosync looks. */
+  /** Corosync's default location of the file. */
   public static final Path DEFAULT = Path.of("/etc/corosync/corosync.conf");
 
-  /** Without a token in the file, and what each node above two adds. */
+  /** The token timeout if the file sets none, and the increase for each node beyond two. */
   private static final int DEFAULT_TOKEN_MILLIS = 3000;
 
   private static final int DEFAULT_COEFFICIENT_MILLIS = 650;
@@ -41,22 +41,22 @@ public final class CorosyncConf {
   }
 
   /**
-   * A node.
+   * A node of the nodelist.
    *
-   * @param name from the file, or else that of its host; empty if that is not known
+   * @param name the name in the file, or else the node's host name; empty if neither is known
    * @param isNamed whether the file has the name
-   * @param id up to 2^32 - 1
-   * @param links the addresses by the numbers of their links
+   * @param id the node id, up to 2^32 - 1
+   * @param links the addresses by link number
    */
   public record Node(
       Optional<String> name, boolean isNamed, long id, ImmutableSortedMap<Integer, String> links) {
 
-    /** In the order of the links. */
+    /** The addresses, sorted by link number. */
     public ImmutableList<String> addresses() {
       return links.values().asList();
     }
 
-    /** The name, for a caller that can't do without it. */
+    /** Returns the node's name, and throws if the name is unknown. */
     public NodeName neededName() throws MalformedException {
       return new NodeName(
           name.orElseThrow(() ->
@@ -68,7 +68,7 @@ public final class CorosyncConf {
     }
   }
 
-  /** A file that can't be read or understood, with what to do. */
+  /** The file can't be read or parsed. The message gives the remedy. */
   public static final class MalformedException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -106,7 +106,7 @@ public final class CorosyncConf {
     }
   }
 
-  /** Reads the text of a file. */
+  /** Parses the text of a {@code corosync.conf}. */
   public static CorosyncConf parse(String text) throws MalformedException {
     return parse(text, Hosts.system());
   }
@@ -142,7 +142,7 @@ public final class CorosyncConf {
     return new CorosyncConf(open.getFirst(), hosts);
   }
 
-  /** The nodes of the section {@code nodelist}, in its order. */
+  /** The nodes of the section {@code nodelist}, in the order of the file. */
   public ImmutableList<Node> nodes() throws MalformedException {
     ImmutableList.Builder<Node> nodes = ImmutableList.builder();
     for (Section list : sections("nodelist")) {
@@ -155,7 +155,7 @@ public final class CorosyncConf {
     return nodes.build();
   }
 
-  /** All values by their paths, such as {@code quorum.device.model}; nodes have their id in it. */
+  /** All values by path, such as {@code quorum.device.model}. A node's path contains its id. */
   public ImmutableSortedMap<String, String> values() {
     Map<String, String> values = new TreeMap<>();
     Deque<Map.Entry<String, Section>> open = new ArrayDeque<>(List.of(Map.entry("", root)));
@@ -171,26 +171,26 @@ public final class CorosyncConf {
     return ImmutableSortedMap.copyOf(values);
   }
 
-  /** A value of a section at the top, the last one if it is given more than once. */
+  /** A value of a top-level section. If the key occurs several times, the last value counts. */
   public Optional<String> value(String section, String key) {
     return sections(section).stream()
         .flatMap(found -> found.value(key).stream())
         .reduce((_, last) -> last);
   }
 
-  /** After how long without a token a node is seen as lost, which Corosync scales with nodes. */
+  /** The token timeout, after which a node counts as lost. It grows with the number of nodes. */
   public int tokenMillis() throws MalformedException {
     int token = number("token", DEFAULT_TOKEN_MILLIS);
     int coefficient = number("token_coefficient", DEFAULT_COEFFICIENT_MILLIS);
     return token + Math.max(0, nodes().size() - 2) * coefficient;
   }
 
-  /** How long the nodes then take to agree on who is left, at most. */
+  /** The longest time that the nodes take to agree on a new membership after a token loss. */
   public int consensusMillis() throws MalformedException {
     return number("consensus", tokenMillis() * 6 / 5);
   }
 
-  /** Whether this is the example that Debian's package brings, which is nobody's cluster. */
+  /** Whether this is the example file of Debian's package, which describes no real cluster. */
   public boolean isExample() {
     return value("totem", "cluster_name").equals(Optional.of("debian"))
         && values().entrySet().stream()

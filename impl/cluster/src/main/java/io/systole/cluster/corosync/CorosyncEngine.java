@@ -33,25 +33,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * A process's connection to Corosync.
  *
- * <p>One platform thread makes the groups' calls into Corosync's libraries and calls the listeners;
- * a listener must return quickly and may call this engine. Each group is a closed process group of
- * its own, whose views {@code io.systole.cluster.ring} computes. Corosync that ends, or is
- * restarted, ends the memberships; whoever wants to go on opens a new engine.
+ * <p>One platform thread, the loop, makes the groups' calls into Corosync's libraries and calls the
+ * listeners. A listener must return quickly, and may call this engine. Each group is its own closed
+ * process group, whose views {@code io.systole.cluster.ring} computes. When Corosync ends or
+ * restarts, all memberships end, and the caller has to open a new engine.
  */
 public final class CorosyncEngine implements ClusterEngine {
 
   private static final Logger LOG = Logger.getLogger(CorosyncEngine.class.getName());
 
-  /** {@code cpg_dispatch} alone takes 1.03 MB, and an overflow ends the process without a word. */
+  /** {@code cpg_dispatch} alone takes 1.03 MB, and a stack overflow ends the process silently. */
   private static final long STACK_BYTES = 8L << 20;
 
-  /** How long Corosync may take to be there: it may start at the same time. */
+  /** How long to wait for Corosync, which may start at the same time as this process. */
   private static final Duration APPEARANCE = Duration.ofSeconds(30);
 
   private static final Duration RETRY = Duration.ofMillis(50);
   private static final Duration END_OF_THREAD = Duration.ofSeconds(5);
 
-  /** How soon Corosync is asked again that was too busy to take a message. */
+  /** The pause before the next attempt when Corosync was too busy to accept a message. */
   private static final Duration BUSY = Duration.ofMillis(1);
 
   private final NodeName self;
@@ -91,11 +91,11 @@ public final class CorosyncEngine implements ClusterEngine {
   }
 
   /**
-   * Connects to this node's Corosync, and waits for it if it is not there yet.
+   * Connects to this node's Corosync, and waits for it if it does not run yet.
    *
-   * @param self the node's name, which is Corosync's own for it
+   * @param self the node's name, which must equal its name in Corosync
    * @param shared the groups that several processes of a node may be in
-   * @throws EngineException if Corosync is not installed, does not come, or refuses
+   * @throws EngineException if Corosync is not installed, does not start in time, or refuses
    */
   public static CorosyncEngine open(NodeName self, ImmutableSet<String> shared)
       throws EngineException {
@@ -110,9 +110,7 @@ public final class CorosyncEngine implements ClusterEngine {
     return engine;
   }
 
-  /**
-   * Loads what a connection needs, without one. Where Corosync is not installed, that is little.
-   */
+  /** Preloads the classes and libraries that a connection needs, as far as they are installed. */
   public static void load() {
     load(CorosyncEngine::poll);
     load(Cpg::load);
@@ -136,7 +134,7 @@ public final class CorosyncEngine implements ClusterEngine {
     }
   }
 
-  /** A part of a connection. It is loaded by using it, and may fail as its use would. */
+  /** A call that preloads a part of the connection code by using it. The call may fail. */
   @FunctionalInterface
   private interface Part {
     void use() throws CorosyncException;
@@ -152,7 +150,7 @@ public final class CorosyncEngine implements ClusterEngine {
     }
   }
 
-  /** Whether the connection lasts. */
+  /** Whether the connection to Corosync is still open. */
   public boolean isRunning() {
     return running;
   }
@@ -316,7 +314,7 @@ public final class CorosyncEngine implements ClusterEngine {
     }
   }
 
-  /** The state can't be trusted any more: the process leaves its groups, and others recover. */
+  /** Logs an unexpected failure. The state is unreliable: the process leaves, others recover. */
   private String failed(Throwable cause) {
     LOG.log(Level.SEVERE, "the engine of node " + self + " stops", cause);
     return "the engine failed: " + cause;
@@ -400,7 +398,7 @@ public final class CorosyncEngine implements ClusterEngine {
   }
 
   private void runLetters() {
-    // Letters that come meanwhile wait for the next round, so that news is not held up.
+    // Tasks that arrive meanwhile wait for the next pass, so as not to delay Corosync's events.
     for (int i = letters.size(); i > 0; i--) {
       Runnable letter = letters.poll();
       if (letter != null) {

@@ -17,17 +17,16 @@ final class CorosyncException extends Exception {
     this.error = CsError.OTHER;
   }
 
-  /** Whether the same may succeed soon. */
+  /** Whether the failure is transient, so that a retry may succeed. */
   boolean mayPass() {
     return error == CsError.TRY_AGAIN;
   }
 
-  /** Whether Corosync is not there. */
+  /** Whether the cause is that Corosync does not run. */
   boolean isAbsence() {
     return error == CsError.LIBRARY;
   }
 
-  /** Throws if a function did not succeed. */
   static void check(String function, int code) throws CorosyncException {
     if (CsError.of(code) != CsError.OK) {
       throw new CorosyncException(function, code);

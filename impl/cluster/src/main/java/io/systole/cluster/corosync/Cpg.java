@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A connection to Corosync's closed process groups, in one group. One thread uses it, whose stack
- * has to have room for {@code cpg_dispatch}: that alone takes more than a megabyte.
+ * A connection to one of Corosync's closed process groups (CPG). Only one thread may use it. That
+ * thread needs a large stack, because {@code cpg_dispatch} alone takes more than a megabyte.
  */
 final class Cpg implements AutoCloseable {
 
@@ -49,10 +49,10 @@ final class Cpg implements AutoCloseable {
   /** A process of a node. */
   record Address(int node, int pid, int reason) {
 
-    /** The node went, and this process with it. */
+    /** The reason code for a process that left because its node left. */
     static final int NODE_DOWN = 3;
 
-    /** The node came, and this process with it. */
+    /** The reason code for a process that joined because its node joined. */
     static final int NODE_UP = 4;
 
     boolean cameOrWentWithItsNode() {
@@ -109,7 +109,7 @@ final class Cpg implements AutoCloseable {
     name.bytes().putInt(0, bytes.length).put(Integer.BYTES, bytes);
   }
 
-  /** Loads what a connection needs. */
+  /** Preloads the library and the classes by opening and closing a connection. */
   static void load() throws CorosyncException {
     try (Cpg tried = open("systole")) {
       int _ = tried.fd();
@@ -121,7 +121,7 @@ final class Cpg implements AutoCloseable {
     return new Cpg(group);
   }
 
-  /** Readable when there is something to dispatch. */
+  /** The file descriptor, which is readable when there are events to dispatch. */
   int fd() {
     return fd;
   }
@@ -139,7 +139,7 @@ final class Cpg implements AutoCloseable {
     }
   }
 
-  /** All that has come since the last call. */
+  /** Returns all events that have arrived since the last call. */
   ImmutableList<News> dispatch() throws CorosyncException {
     try {
       boolean _ = DISPATCH.attempt(handle, Handles.DISPATCH_ALL);
@@ -186,7 +186,7 @@ final class Cpg implements AutoCloseable {
     NEWS.get().add(new News.Ring(ring.creator(), ring.sequence(), nodes.build()));
   }
 
-  /** The next two arguments are a list and its length. */
+  /** Reads an address list from the callback's next two arguments: a pointer and a length. */
   private static ImmutableList<Address> addresses(Arguments given) {
     ByteBuffer list = Memory.at(given.word(), given.word() * ADDRESS_BYTES);
     ImmutableList.Builder<Address> all = ImmutableList.builder();

@@ -40,7 +40,7 @@ enum CsError {
     return OTHER;
   }
 
-  /** In a sentence for the administrator, for a function that returned {@code code}. */
+  /** Returns the error message, with a remedy, for a function that returned {@code code}. */
   static String explain(String function, int code) {
     CsError error = of(code);
     return function

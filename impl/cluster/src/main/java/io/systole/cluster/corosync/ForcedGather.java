@@ -11,11 +11,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Has Corosync form a ring without waiting for its timeouts (ADR 51).
+ * Makes Corosync form a ring without waiting for its timeouts (ADR 51).
  *
- * <p>A write to {@code runtime.force_gather} ends Corosync's present wait. In a ring it begins a
- * gather. In a gather it drops each node whose join message is missing. So the first write needs
- * proof that no gather runs, and the second one proof that all other nodes have joined.
+ * <p>A write to {@code runtime.force_gather} ends Corosync's current wait. In a running ring, the
+ * write begins a gather, in which the nodes exchange join messages. During a gather, it drops each
+ * node whose join message is missing. So the first write needs proof that no gather runs, and the
+ * second write needs proof that all other nodes have joined.
  */
 final class ForcedGather {
   private static final Duration LIMIT = Duration.ofSeconds(1);
@@ -39,11 +40,11 @@ final class ForcedGather {
   }
 
   /**
-   * Makes one attempt, on the caller's thread and with connections of its own.
+   * Makes one attempt, on the caller's thread and with separate connections to Corosync.
    *
-   * @param peers the other nodes of the ring, with the lost ones
-   * @param sameRing whether that ring is still the present one
-   * @throws CorosyncException if Corosync is left to its timeouts
+   * @param peers the other nodes of the ring, including the lost nodes
+   * @param sameRing checks whether the ring of {@code peers} is still the current ring
+   * @throws CorosyncException if the attempt fails, so that Corosync waits for its timeouts
    */
   static void run(Set<NodeName> peers, Set<NodeName> lost, BooleanSupplier sameRing)
       throws CorosyncException {
@@ -67,7 +68,7 @@ final class ForcedGather {
     }
   }
 
-  /** In a gather, Corosync repeats its join message after each join time. */
+  /** Begins a gather unless one runs. A running gather sends a join message per join timeout. */
   private void begin() throws CorosyncException {
     long sent = statistics.joinsSent();
     long remainingNanos = nanos(settings, "join") * 3 / 2;
@@ -78,7 +79,7 @@ final class ForcedGather {
       }
       long before = System.nanoTime();
       pause();
-      // A pause of the whole node stops Corosync too, and so proves nothing.
+      // Count at most one poll interval, because a pause of the node stops Corosync too.
       remainingNanos -= Math.min(POLL.toNanos(), System.nanoTime() - before);
     }
   }

@@ -3,7 +3,7 @@ package io.systole.cluster.corosync;
 /** Helpers that the bindings of all Corosync libraries use. */
 final class Handles {
 
-  /** {@code CS_DISPATCH_ALL}: everything that has come, without waiting. */
+  /** {@code CS_DISPATCH_ALL}: dispatch all pending events, without waiting. */
   static final int DISPATCH_ALL = 2;
 
   private Handles() {}
@@ -11,7 +11,7 @@ final class Handles {
   /**
    * Returns the remedy for a Corosync library that is missing or too old.
    *
-   * @param debianPackage that has it
+   * @param debianPackage the Debian package that contains the library
    */
   static String install(String debianPackage) {
     return "install Corosync 3.1 or later with its libraries (Debian: " + debianPackage + ")";

@@ -2,7 +2,7 @@ package io.systole.cluster.corosync;
 
 import java.util.Optional;
 
-/** The machine's knowledge of names and addresses, for nodes that lack a name or an id. */
+/** Looks up host names and addresses, for nodelist entries that lack a name or an id. */
 public interface Hosts {
 
   /** The name of this machine; empty if the kernel reports none. */
@@ -11,13 +11,13 @@ public interface Hosts {
   /** Whether an address or a name stands for an interface of this machine. */
   boolean isOwn(String address);
 
-  /** The name of a numeric address. */
+  /** The host name of a numeric address, by reverse lookup. */
   Optional<String> nameOf(String address);
 
   /** The numeric IPv4 address of a name. */
   Optional<String> addressOf(String name);
 
-  /** Asks the kernel and the resolver. */
+  /** Returns the implementation that asks the kernel and the system's resolver. */
   static Hosts system() {
     return SystemHosts.INSTANCE;
   }

@@ -37,13 +37,14 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process's membership of a group. All but what {@link ClusterEngine.Group} has is the loop's.
+ * A process's membership of a Corosync group. Any thread may call the methods of {@link
+ * ClusterEngine.Group}. The rest belongs to the engine's loop thread.
  */
 final class JoinedGroup implements ClusterEngine.Group {
 
   private static final Logger LOG = Logger.getLogger(JoinedGroup.class.getName());
 
-  /** How long a former process of this node may take to be gone from the group. */
+  /** How long to wait until an earlier process of this node has left the group. */
   private static final Duration PREDECESSOR = Duration.ofSeconds(5);
 
   private static final Duration RETRY = Duration.ofMillis(20);
@@ -74,7 +75,7 @@ final class JoinedGroup implements ClusterEngine.Group {
     return group;
   }
 
-  /** Done when the engine has let the process in. */
+  /** Completes when Corosync has admitted this process to the group. */
   CompletableFuture<Void> joined() {
     return joined;
   }
@@ -102,12 +103,12 @@ final class JoinedGroup implements ClusterEngine.Group {
     return cpg == null ? -1 : cpg.fd();
   }
 
-  /** How many messages this membership holds. */
+  /** The number of outgoing messages and frames that wait in this membership. */
   int held() {
     return outbox.size() + (runner == null ? 0 : runner.state().waiting().size());
   }
 
-  /** Whether there is something to send that Corosync did not take. */
+  /** Whether frames are queued that Corosync has not accepted yet. */
   boolean isHeldUp() {
     return !outbox.isEmpty();
   }
@@ -142,7 +143,7 @@ final class JoinedGroup implements ClusterEngine.Group {
     return runner != null && runner.state().standing() instanceof Asking;
   }
 
-  /** Takes what Corosync has for the group. */
+  /** Processes the group's pending events from Corosync. */
   void dispatch() throws CorosyncException {
     Cpg here = cpg;
     if (here == null) {
@@ -155,7 +156,7 @@ final class JoinedGroup implements ClusterEngine.Group {
     }
   }
 
-  /** Gives Corosync what it takes of what is to be sent. */
+  /** Sends queued frames until Corosync accepts no more. */
   void flush() throws CorosyncException {
     Cpg here = cpg;
     while (here != null && !outbox.isEmpty() && here.multicast(outbox.getFirst())) {
@@ -172,7 +173,6 @@ final class JoinedGroup implements ClusterEngine.Group {
     }
   }
 
-  /** Leaves the group. */
   void leave() {
     outbox.clear();
     disconnect();
@@ -189,7 +189,7 @@ final class JoinedGroup implements ClusterEngine.Group {
     }
   }
 
-  /** Connects and asks to be let in, as often as it takes. */
+  /** Connects and asks to join the group. After a transient failure, the next call retries. */
   private void enter(long now) throws CorosyncException {
     try {
       if (cpg == null) {
@@ -247,7 +247,7 @@ final class JoinedGroup implements ClusterEngine.Group {
     step(new RingGroupEvent.MembersChanged(members.build(), down.build(), turning));
   }
 
-  /** The first news: this process is in the group, unless a former one of its node still is. */
+  /** Whether this process has joined. It disconnects if an earlier local process is a member. */
   private boolean isIn(Cpg.News.Members news) {
     Optional<Cpg.Address> self =
         news.members().stream()

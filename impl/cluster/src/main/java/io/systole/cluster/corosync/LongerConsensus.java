@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 
 /**
- * Raises the consensus time of the local Corosync for an early gather, and restores it (ADR 51).
+ * Raises the consensus timeout of the local Corosync for a forced gather, and restores it (ADR 51).
  *
- * <p>The way back is written first, into Corosync's own map. So any process can restore the time,
- * and the note ends with the Corosync that it concerns.
+ * <p>The old value is first saved in Corosync's own map. So any process can restore it, and the
+ * saved value disappears when that Corosync ends.
  */
 final class LongerConsensus {
   private static final String SETTING = "totem.consensus";
@@ -16,7 +16,7 @@ final class LongerConsensus {
 
   private static final String OWNER = "systole.consensus.pid";
 
-  /** 0 stands for Corosync's default. */
+  /** The key of the saved consensus timeout. The value 0 stands for Corosync's default. */
   private static final String BEFORE = "systole.consensus.before";
 
   private LongerConsensus() {}
@@ -37,7 +37,7 @@ final class LongerConsensus {
     }
   }
 
-  /** Restores the time if the process that has raised it has ended. */
+  /** Restores the consensus timeout if the process that raised it has ended. */
   static synchronized void restoreAbandoned() throws CorosyncException, IOException {
     try (Arena arena = Arena.ofConfined();
         Cmap settings = Cmap.settings(arena)) {
@@ -52,7 +52,7 @@ final class LongerConsensus {
     return settings.number("runtime.config." + SETTING) >= neededMillis(settings);
   }
 
-  /** One token time for the pause of a slow node, and one for the return of its links. */
+  /** One token timeout for the pause of a slow node, and one more until its links are up again. */
   private static int neededMillis(Cmap settings) throws CorosyncException {
     return 2 * settings.number("runtime.config.totem.token");
   }
@@ -65,7 +65,7 @@ final class LongerConsensus {
     if (!settings.has(BEFORE)) {
       return;
     }
-    // Another value comes from a reload of corosync.conf, and stays.
+    // A value other than the raised value comes from a reload of corosync.conf, and is kept.
     if (settings.has(RAISED) && settings.number(RAISED) == configuredMillis(settings)) {
       int before = settings.number(BEFORE);
       if (before == 0) {

@@ -13,12 +13,12 @@ import java.nio.charset.StandardCharsets;
 @SuppressWarnings("restricted") // it reads what the libraries hand over
 record Memory(long address, ByteBuffer bytes) {
 
-  /** So many zeros, for as long as the arena is open. */
+  /** Allocates {@code size} zeroed bytes, which are valid while the arena is open. */
   static Memory of(Arena arena, int size) {
     return of(arena.allocate(size, Long.BYTES));
   }
 
-  /** A string as C has it. */
+  /** Allocates a zero-terminated C string. */
   static Memory of(Arena arena, String text) {
     byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
     Memory memory = of(arena, encoded.length + 1);

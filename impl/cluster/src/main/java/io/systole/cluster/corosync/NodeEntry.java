@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One node of the nodelist, from the file or from the running Corosync. It supplies the name and
- * the id where the entry has none.
+ * One node of the nodelist, from the file or from the running Corosync. It derives the name and the
+ * id if the entry lacks them.
  *
- * @param values by their keys, such as {@code nodeid}
+ * @param values the entry's values by key, such as {@code nodeid}
  * @param clearsHighBit the setting {@code totem.clear_node_high_bit}
  */
 record NodeEntry(Map<String, String> values, boolean clearsHighBit, Hosts hosts) {
 
-  /** The limit of the transport knet. Any of the numbers below it may be unused. */
+  /** The most links that the knet transport allows. Any link number below it may be unused. */
   static final int MAX_LINKS = 8;
 
   private static final long MAX_ID = 0xffff_ffffL;
@@ -67,8 +67,8 @@ record NodeEntry(Map<String, String> values, boolean clearsHighBit, Hosts hosts)
   }
 
   /**
-   * As in Pacemaker, an address that is a name is the node's name, and otherwise a node is named as
-   * its host. Peers have to look that name up, so this node has none if they would find another.
+   * Derives the node's name as Pacemaker does: the address if it is a name, or else the host name.
+   * Peers look the address up, so the local node gets no name if they would find a different name.
    */
   private Optional<String> name(String address) {
     if (!InetAddresses.isInetAddress(address)) {

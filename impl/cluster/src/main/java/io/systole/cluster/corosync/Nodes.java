@@ -32,7 +32,7 @@ final class Nodes {
 
   /**
    * Reads the names of nodes that enter the ring: a reload may have given an id to another node.
-   * All other nodes keep their names, so that each leaves under the name by which it came.
+   * All other nodes keep their names, so that each node leaves under the name with which it joined.
    */
   void arrived(Collection<Integer> ids) throws CorosyncException {
     if (!ring.containsAll(ids)) {
@@ -42,7 +42,7 @@ final class Nodes {
     }
   }
 
-  /** The names of the nodes of a new ring. */
+  /** Records a new ring, and returns the names of its nodes. */
   ImmutableSortedSet<NodeName> ringChanged(Collection<Integer> ids) throws CorosyncException {
     arrived(ids);
     ImmutableSortedSet.Builder<NodeName> all = ImmutableSortedSet.naturalOrder();

@@ -4,7 +4,7 @@ import io.systole.posix.Library;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 
-/** Waits for file descriptors that are not the JVM's own. One thread waits; any may wake it up. */
+/** Waits for file descriptors of native libraries. One thread waits; any thread may wake it. */
 final class Poll implements AutoCloseable {
 
   private static final int POLLFD_BYTES = 8;
@@ -36,10 +36,10 @@ final class Poll implements AutoCloseable {
   }
 
   /**
-   * Waits until one of {@code fds} is readable or broken, someone wakes it up, or time is over.
+   * Waits until one of {@code fds} is readable or broken, a thread wakes this one, or time is over.
    *
-   * @param millis -1 is without end
-   * @return for each of {@code fds}, whether there is something to do
+   * @param millis the timeout, or -1 for no timeout
+   * @return for each of {@code fds}, whether it is readable or broken
    */
   boolean[] await(int[] fds, int millis) {
     boolean[] ready = new boolean[fds.length];
@@ -53,7 +53,7 @@ final class Poll implements AutoCloseable {
       entries.putShort(i * POLLFD_BYTES + Integer.BYTES, POLLIN);
     }
     if (POLL.call(set.address(), fds.length + 1L, millis) <= 0) {
-      // Time is over, or a signal came: whoever waits looks again.
+      // A timeout or a signal: nothing is ready, and the caller polls again.
       return ready;
     }
     for (int i = 0; i < fds.length; i++) {
@@ -65,7 +65,7 @@ final class Poll implements AutoCloseable {
     return ready;
   }
 
-  /** Ends the present wait, or the next one at once. */
+  /** Ends the current wait. If no thread is waiting, the next wait ends at once. */
   synchronized void wakeUp() {
     if (!open) {
       return;

@@ -42,7 +42,7 @@ final class Quorum implements AutoCloseable {
 
   private static final Memory CALLBACKS = callbacks();
 
-  /** {@code votequorum_callbacks_t}: three null pointers. The library may read through it. */
+  /** {@code votequorum_callbacks_t}: three null pointers. The library may read this structure. */
   private static final Memory NO_VOTE_CALLBACKS = Memory.of(Arena.global(), 3 * Long.BYTES);
 
   private final Arena arena = Arena.ofConfined();
@@ -53,11 +53,11 @@ final class Quorum implements AutoCloseable {
   /**
    * The quorum state that Corosync reports for a ring.
    *
-   * @param sequence of the ring
+   * @param sequence the ring's sequence number
    */
   record News(int creator, long sequence, boolean quorate) {}
 
-  /** The list of nodes has no callback: groups receive it in order with their messages. */
+  /** Sets no callback for the node list: groups receive that list in order with their messages. */
   private static Memory callbacks() {
     Memory model = Memory.of(Arena.global(), MODEL_BYTES);
     model.bytes().putInt(0, MODEL_V1).putLong(8, WordCallback.of(Quorum::onQuorum));
@@ -81,7 +81,7 @@ final class Quorum implements AutoCloseable {
     }
   }
 
-  /** Loads what a connection needs. */
+  /** Preloads the libraries and the classes by opening and closing a connection. */
   static void load() throws CorosyncException {
     try (Quorum tried = open()) {
       int _ = tried.fd();
@@ -93,12 +93,12 @@ final class Quorum implements AutoCloseable {
     return new Quorum();
   }
 
-  /** Readable when there is something to dispatch. */
+  /** The file descriptor, which is readable when there are events to dispatch. */
   int fd() {
     return fd;
   }
 
-  /** All that has come since the last call. */
+  /** Returns all quorum reports that have arrived since the last call. */
   ImmutableList<News> dispatch() throws CorosyncException {
     try {
       boolean _ = DISPATCH.attempt(handle, Handles.DISPATCH_ALL);
@@ -113,7 +113,6 @@ final class Quorum implements AutoCloseable {
     return Math.max(1, info(INFO_QUORUM));
   }
 
-  /** This node's id. */
   int localNode() throws CorosyncException {
     return info(INFO_NODE);
   }

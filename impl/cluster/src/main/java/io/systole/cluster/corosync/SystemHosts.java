@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps each answer of the resolver until the process ends, one per node of the cluster. So a node
- * keeps its name and id while the name server is down.
+ * Uses the system's resolver, and caches each answer (one per cluster node) until the process ends.
+ * So a node keeps its name and id while the name server is down.
  */
 final class SystemHosts implements Hosts {
 

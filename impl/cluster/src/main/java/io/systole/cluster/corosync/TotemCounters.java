@@ -7,13 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A reading of Corosync's statistics. Corosync does not show whose join messages it has, but two
- * readings prove it: if only join messages were handled between them, a node's packets were joins.
+ * A reading of Corosync's statistics. Corosync does not show which nodes' join messages it has
+ * received. Two readings can prove it: if Corosync handled only join messages between them, all
+ * packets from a node were join messages.
  *
- * @param packets received, by node and link
- * @param joinsSent each also arrives at its sender
- * @param disturbances other messages, and changes of state at which Corosync forgets the joins
- * @param rings how many were formed
+ * @param packets the number of packets received, by node and link
+ * @param joinsSent the number of join messages sent; each also arrives at its sender
+ * @param disturbances the number of other messages, and of state changes at which Corosync forgets
+ *     the join messages
+ * @param rings the number of rings formed
  */
 public record TotemCounters(
     ImmutableTable<NodeName, Integer, Long> packets,
@@ -21,7 +23,7 @@ public record TotemCounters(
     long joinsReceived,
     long disturbances,
     long rings) {
-  /** One more than necessary, because the counters are not read at one moment. */
+  /** The join messages required per node: one extra, as the counters are not read atomically. */
   public static final int JOINS_NEEDED = 2;
 
   /** The reasons for not ending a gather. */
@@ -32,8 +34,8 @@ public record TotemCounters(
   }
 
   /**
-   * Returns nothing if ending the gather now drops exactly the lost nodes. (Spec: {@code
-   * EvidenceNode!GatherEnded}.)
+   * Returns why the gather must not end yet, or empty if ending it now drops exactly the lost
+   * nodes. (Spec: {@code EvidenceNode!GatherEnded}.)
    */
   public Optional<Obstacle> obstacleSince(TotemCounters earlier, Set<NodeName> lost) {
     if (rings != earlier.rings) {
@@ -45,7 +47,7 @@ public record TotemCounters(
     long sent = joinsSent - earlier.joinsSent;
     long arrived =
         packets.rowKeySet().stream().mapToLong(node -> packetsSince(earlier, node)).sum();
-    // Another thread counts the packets, so some may still wait. They could all be of one node.
+    // Another thread counts packets, so some may be unprocessed, perhaps all from one node.
     long waiting = Math.max(0, sent + arrived - (joinsReceived - earlier.joinsReceived));
     boolean complete =
         disturbances == earlier.disturbances
@@ -55,7 +57,7 @@ public record TotemCounters(
     return complete ? Optional.empty() : Optional.of(Obstacle.JOIN_MISSING);
   }
 
-  /** Active links each carry a copy of a packet. */
+  /** Counts a node's new packets on its busiest link, since each active link carries a copy. */
   private long packetsSince(TotemCounters earlier, NodeName node) {
     return packets.row(node).entrySet().stream()
         .mapToLong(link ->

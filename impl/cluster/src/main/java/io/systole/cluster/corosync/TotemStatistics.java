@@ -26,7 +26,7 @@ record TotemStatistics(Cmap statistics, Map<Integer, NodeName> peers) {
           "commit_entered",
           "gather_entered");
 
-  /** The counters that can invalidate a proof are read last. */
+  /** Reads all counters. The counters that can invalidate the proof of a join are read last. */
   TotemCounters read() throws CorosyncException {
     ImmutableTable<NodeName, Integer, Long> packets = packets();
     long sent = joinsSent();

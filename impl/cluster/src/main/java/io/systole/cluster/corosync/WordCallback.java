@@ -31,10 +31,10 @@ final class WordCallback {
   /** {@code struct cpg_ring_id} and {@code struct quorum_ring_id}. */
   record RingId(int creator, long sequence) {}
 
-  /** The arguments of one call, to be taken in order. Those beyond the last are arbitrary. */
+  /** The arguments of one call, to be read in order. Values past the last argument are garbage. */
   static final class Arguments {
 
-    /** Other 64-bit machines pass a structure of 16 bytes as two words. */
+    /** s390x passes a 16-byte structure by reference, other 64-bit machines as two words. */
     private static final boolean BY_REFERENCE = System.getProperty("os.arch").equals("s390x");
 
     private final long[] words;
@@ -44,12 +44,12 @@ final class WordCallback {
       this.words = words;
     }
 
-    /** A pointer, a size or a handle. */
+    /** Reads the next argument as a pointer, a size or a handle. */
     long word() {
       return words[next++];
     }
 
-    /** A number of 32 bits. The rest of its register is arbitrary. */
+    /** Reads the next argument as a 32-bit number. The rest of its register is arbitrary. */
     int number() {
       return (int) word();
     }
@@ -64,8 +64,8 @@ final class WordCallback {
   }
 
   /**
-   * A function pointer, for the life of the process. An exception that leaves the receiver ends the
-   * process, so it must not.
+   * Returns a C function pointer to {@code receiver}, valid for the life of the process. The
+   * receiver must not throw, because an exception ends the process.
    */
   static long of(Consumer<Arguments> receiver) {
     try {

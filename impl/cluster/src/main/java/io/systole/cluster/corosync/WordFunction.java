@@ -4,7 +4,7 @@ import io.systole.posix.Library;
 import io.systole.posix.WordCall;
 import java.lang.foreign.MemorySegment;
 
-/** A C function that suits {@link WordCall}. */
+/** A C function whose signature allows a call through {@link WordCall}. */
 record WordFunction(String name, MemorySegment address) {
   WordFunction(Library library, String name) {
     this(name, library.address(name));
@@ -14,7 +14,7 @@ record WordFunction(String name, MemorySegment address) {
     return WordCall.call(name, address, arguments);
   }
 
-  /** Calls a function of Corosync that has to succeed. */
+  /** Calls a function of Corosync, and throws unless it succeeds. */
   void check(long... arguments) throws CorosyncException {
     CorosyncException.check(name, call(arguments));
   }

@@ -1,4 +1,4 @@
-/** Corosync as the engine: its libraries by the Foreign Function and Memory API. */
+/** The Corosync engine, which calls Corosync's libraries by the Foreign Function and Memory API. */
 @NullMarked
 package io.systole.cluster.corosync;
 

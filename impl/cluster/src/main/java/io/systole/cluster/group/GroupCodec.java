@@ -16,7 +16,7 @@ import io.systole.xml.XmlLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;
 
-/** Messages between nodes as XML in UTF-8, one element a message. */
+/** Encodes the messages between nodes as XML in UTF-8, with one element per message. */
 public final class GroupCodec {
 
   /**
@@ -25,7 +25,7 @@ public final class GroupCodec {
    */
   public static final int VERSION = 2;
 
-  /** A message that no node would accept. */
+  /** A message exceeds the size that nodes accept from each other. */
   public static final class TooLargeException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -56,7 +56,6 @@ public final class GroupCodec {
 
   private GroupCodec() {}
 
-  /** The bytes of a message. */
   public static byte[] encode(NodeMessage message) throws TooLargeException {
     byte[] bytes = Xml.write(element(message)).getBytes(StandardCharsets.UTF_8);
     if (bytes.length > XmlLimits.MESSAGE.maxBytes()) {
@@ -65,7 +64,7 @@ public final class GroupCodec {
     return bytes;
   }
 
-  /** Reads a message, of which nothing is taken for granted. */
+  /** Parses and validates a message, which is untrusted input. */
   public static NodeMessage decode(byte[] bytes) throws MalformedException {
     try {
       Element element = Xml.parse(bytes, XmlLimits.MESSAGE);

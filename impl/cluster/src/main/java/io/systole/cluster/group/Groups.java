@@ -33,32 +33,34 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Process groups, computed alike on every node from the agreed order of messages among the nodes.
+ * Process groups, which every node computes identically from the agreed order of the messages among
+ * the nodes.
  *
- * <p><b>State transfer.</b> A new node view begins with an announcement of every node: its
- * incarnation, what it knows of the quorum, and the groups of its processes. Until all have come
- * nothing is delivered and what processes send waits. With the last of them, which is the same
- * message everywhere because the order is agreed, all nodes hold the same members, and each reports
- * the first group view of this node view to its processes. From then on each join and leave, in
- * agreed order, makes one more view of its group. A group view's number is the node view's times
- * {@link #MAX_CHANGES_A_VIEW} plus a count, so it grows, and its creator is the node view's.
+ * <b>State transfer.</b> A new node view begins with an announcement from every node: its
+ * incarnation, its quorum settings, and the groups of its processes. Until all announcements have
+ * arrived, nothing is delivered and outgoing messages wait. The last announcement is the same
+ * message on every node, because the order is agreed. At that point all nodes know the same
+ * members, and each node reports the first group view to its processes. From then on, each join and
+ * leave creates a new view of its group. A group view's number is the node view's number times
+ * {@link #MAX_CHANGES_A_VIEW} plus a count, so it grows. Its creator is the creator of the node
+ * view.
  *
- * <p><b>Messages count in the view in which they were sent.</b> A message is delivered in the node
- * view of its sender's multicast or not at all. Thus a sender that has not received its own message
- * when the next node view's first group view comes knows that nobody in that view will receive it
- * any more; only a node that has been left behind in the old view, paused perhaps, may still. An
- * engine gives a view before the messages of that view; what comes after the view's end is refused.
+ * <b>Messages count in the view in which they were sent.</b> A message is delivered in the node
+ * view in which it was multicast, or not at all. So if a sender has not received its own message
+ * before the first group view of the next node view, no node in that view will receive the message
+ * any more. Only a node left behind in the old view, perhaps paused, still may. An engine reports a
+ * view before the messages of that view. Later messages of an ended view are refused.
  *
- * <p>The guarantees are specified in {@code spec/messaging/Messaging.tla}, and this machine is that
- * of {@code spec/messaging/MessagingNode.tla}.
+ * <p>The guarantees are specified in {@code spec/messaging/Messaging.tla}, and this machine
+ * implements {@code spec/messaging/MessagingNode.tla}.
  *
- * <p><b>Restarts.</b> A node or process that went and came back between two views is reported as
- * gone first: a view without it, whose creator is this node and count 0, comes before the view with
- * it. Its node does not count for the quorum of that view either.
+ * <b>Restarts.</b> A node or process that left and returned between two views is first reported as
+ * gone, in an extra view with this node as its creator and the count 0. A restarted node does not
+ * count for the quorum of that extra view either.
  */
 public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEffect> {
 
-  /** How many group views one node view may see. */
+  /** The limit of group views within one node view. */
   public static final int MAX_CHANGES_A_VIEW = 1_000_000;
 
   /** How many groups a node may be in. */
@@ -185,7 +187,6 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
         : Step.to(after);
   }
 
-  /** The present view of a group. */
   static View view(GroupsState state, Agreed agreed, String group) {
     ImmutableSortedSet<NodeName> nodes = agreed.view().nodes();
     return new View(
@@ -243,7 +244,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     return send(state, new Said(group, serial, payload));
   }
 
-  /** A message that is not sent would be a hole among its sender's: its membership ends instead. */
+  /** Ends the sender's membership, because dropping its message would leave an unnoticed gap. */
   private static Step<GroupsState, GroupsEffect> endOf(
       GroupsState state, String group, String reason) {
     Step<GroupsState, GroupsEffect> left = leaveRequested(state, group);

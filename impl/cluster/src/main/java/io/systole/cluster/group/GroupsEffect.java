@@ -8,13 +8,13 @@ import io.systole.xml.Element;
 /** The commands of {@link Groups} to its engine. */
 public sealed interface GroupsEffect {
 
-  /** Send to all nodes of the view, this one included. */
+  /** Send to all nodes of the view, including this node. */
   record Multicast(NodeMessage message) implements GroupsEffect, Sends {}
 
   /** Report a view to this node's process in {@code group}. */
   record TellView(String group, View view) implements GroupsEffect {}
 
-  /** Give a message to this node's process in {@code group}. */
+  /** Deliver a message to this node's process in {@code group}. */
   record Deliver(String group, NodeName sender, Element payload) implements GroupsEffect {}
 
   /** Notify this node's process in {@code group} that its membership has ended. */

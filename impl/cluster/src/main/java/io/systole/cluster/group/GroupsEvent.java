@@ -6,24 +6,24 @@ import io.systole.xml.Element;
 /** The inputs of {@link Groups}. */
 public sealed interface GroupsEvent {
 
-  /** The nodes' membership changed. */
+  /** The engine reported a new view of the nodes. */
   record NodesChanged(NodeView view) implements GroupsEvent {}
 
   /** A message arrived from a node (this one included), in the agreed order of its view. */
   record Received(NodeName sender, NodeMessage message) implements GroupsEvent {}
 
-  /** A process of this node wants to be in a group. */
+  /** A process of this node asks to join a group. */
   record JoinRequested(String group) implements GroupsEvent {}
 
-  /** A process of this node leaves a group, or is made to. */
+  /** A process of this node leaves a group, or is removed from it. */
   record LeaveRequested(String group) implements GroupsEvent {}
 
-  /** A process of this node speaks to its group. */
+  /** A process of this node sends a message to its group. */
   record SendRequested(String group, Element payload) implements GroupsEvent {}
 
-  /** A view's announcements have not all come in time; one may have been lost on its way. */
+  /** Some announcements of the new view are overdue; one may have been lost in transit. */
   record TransferOverdue() implements GroupsEvent {}
 
-  /** The node is in no view any more, nor will be. */
+  /** The engine has ended permanently, so this node is in no view any more. */
   record EngineLost(String reason) implements GroupsEvent {}
 }

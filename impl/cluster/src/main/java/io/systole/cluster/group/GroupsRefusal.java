@@ -4,27 +4,27 @@ import io.systole.kernel.Refusal;
 
 /** Why {@link Groups} did not act. */
 public enum GroupsRefusal implements Refusal {
-  /** A process of this node is in that group already. */
+  /** A process of this node is already in the requested group. */
   ALREADY_JOINED,
-  /** No process of this node is in that group. */
+  /** No process of this node is in the requested group. */
   NOT_JOINED,
   /** The node is in as many groups as it may be. */
   TOO_MANY_GROUPS,
-  /** The message belongs to a view that is not this node's. */
+  /** The message belongs to a view other than this node's current view. */
   OTHER_VIEW,
   /** The message's sender is not in the view. */
   UNKNOWN_SENDER,
   /** The sender has announced itself in this view already. */
   ANNOUNCED_ALREADY,
-  /** Something came before the view's announcements were complete. */
+  /** A message arrived before all announcements of the view. */
   TOO_EARLY,
-  /** The sender's process is not, or no more, in the group. */
+  /** The sending process is not in the group, or has left it. */
   SENDER_NOT_IN_GROUP,
-  /** The view is not newer than the one before. */
+  /** The view is not newer than the previous view. */
   OLD_VIEW,
-  /** The view does not hold this node. */
+  /** The view does not contain this node. */
   NOT_OUR_VIEW,
-  /** Nothing is overdue. */
+  /** No state transfer is running, so no announcement can be overdue. */
   NOT_TRANSFERRING,
   /** The engine was lost before. */
   LOST

@@ -10,15 +10,15 @@ import io.systole.kernel.ViewId;
  * The state of the groups on one node.
  *
  * @param self this node
- * @param incarnation of this node's engine, different after each restart
- * @param quorum what this node knows of the quorum
+ * @param incarnation the id of this node's engine, different after each restart
+ * @param quorum the quorum settings as this node knows them
  * @param local the groups that processes of this node are in, or are about to enter, with the
- *     serials of their joins
- * @param nextSerial greater than every serial used
- * @param phase how far the present view has come
- * @param incarnations of the nodes, as of the last view that was completed
- * @param members who is in which group, as of the last change in agreed order
- * @param waiting what processes of this node want to send once the view is complete
+ *     serial numbers of their joins
+ * @param nextSerial the serial number of the next join, greater than every number used
+ * @param phase the progress of the current node view
+ * @param incarnations the incarnation of each node, as of the last completed view
+ * @param members the members of each group, as of the last change in agreed order
+ * @param waiting the outgoing messages of this node that wait until the view is complete
  */
 @RecordBuilder
 public record GroupsState(
@@ -33,25 +33,25 @@ public record GroupsState(
     ImmutableList<GroupMessage> waiting)
     implements GroupsStateBuilder.With {
 
-  /** How far a node's view has come. */
+  /** The progress of the current node view. */
   public sealed interface Phase {
 
     /** No view has been reported yet. */
     record Starting() implements Phase {}
 
     /**
-     * The nodes of a view exchange their groups.
+     * The nodes of a new view exchange their group memberships.
      *
-     * @param announced what has come so far
+     * @param announced the announcements received so far
      */
     record Transferring(
         NodeView view, ImmutableSortedMap<NodeName, GroupMessage.Announced> announced)
         implements Phase {}
 
     /**
-     * All nodes of the view know the same.
+     * All nodes of the view know the same group members.
      *
-     * @param changes how many group views this node view has seen, the first being 1
+     * @param changes the number of group views in this node view so far, starting at 1
      */
     record Agreed(NodeView view, int changes) implements Phase {}
 
@@ -59,7 +59,6 @@ public record GroupsState(
     record Lost() implements Phase {}
   }
 
-  /** The state of a node that starts. */
   public static GroupsState initial(NodeName self, long incarnation, QuorumPolicy policy) {
     return new GroupsState(
         self,
@@ -73,12 +72,11 @@ public record GroupsState(
         ImmutableList.of());
   }
 
-  /** The members of a group by node. */
   public ImmutableSortedMap<NodeName, Membership> members(String group) {
     return members.getOrDefault(group, ImmutableSortedMap.of());
   }
 
-  /** Whether the process of this node is known to all as a member. */
+  /** Whether this node's process has joined the group, and all nodes have agreed on that. */
   boolean isIn(String group) {
     Long serial = local.get(group);
     return serial != null && new Membership(incarnation, serial).equals(members(group).get(self));
@@ -88,7 +86,7 @@ public record GroupsState(
     return new GroupMessage.Announced(incarnation, quorum, local);
   }
 
-  /** The number of the {@code change}th group view of a node view. */
+  /** The id of the {@code change}th group view of a node view. */
   static ViewId groupView(NodeView view, int change) {
     return new ViewId(view.id().number() * Groups.MAX_CHANGES_A_VIEW + change, view.id().creator());
   }

@@ -1,10 +1,10 @@
 package io.systole.cluster.group;
 
 /**
- * One process's stay in a group, so that a process that left and came back is not taken for one
- * that stayed.
+ * Identifies one membership of a process in a group. A process that left and returned has a
+ * different identity than a process that stayed.
  *
- * @param incarnation of the node's engine
- * @param serial which join on that engine
+ * @param incarnation the id of the current start of the node's engine
+ * @param serial the serial number of the join on that engine
  */
 public record Membership(long incarnation, long serial) {}

@@ -5,10 +5,10 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
 
 /**
- * Which nodes an engine's own membership holds together.
+ * A view of the nodes as the engine reports it, without process groups.
  *
- * @param id unique, and greater on each node than that of the view before
- * @param nodes never empty
+ * @param id the unique view id; on each node, it is greater than the id of the previous view
+ * @param nodes the nodes of the view, never empty
  */
 public record NodeView(ViewId id, ImmutableSortedSet<NodeName> nodes) {
   /** Whether a view of a group belongs to this view of the nodes. */

@@ -6,23 +6,23 @@ package io.systole.cluster.group;
  *
  * @param votes the greatest number of votes that the node has seen
  * @param twoNode whether either of two nodes may act alone
- * @param released whether the node need not (or need no more) wait for all others
+ * @param released whether the node may be quorate without first waiting for all other nodes
  */
 public record QuorumClaim(int votes, boolean twoNode, boolean released) {
 
-  /** The claim that follows from two: the more careful number, and either's experience. */
+  /** Merges two claims: the stricter quorum rule, and released if either claim is released. */
   QuorumClaim and(QuorumClaim other) {
     return new QuorumClaim(
         Math.max(votes, other.votes), twoNode && other.twoNode, released || other.released);
   }
 
-  /** The claim once this many nodes have been seen at once. */
+  /** Returns this claim, updated for a view with the given number of nodes. */
   QuorumClaim seeing(int nodes) {
     int all = Math.max(votes, nodes);
     return new QuorumClaim(all, twoNode && all == 2, released || nodes >= all);
   }
 
-  /** How many nodes are needed. */
+  /** The number of nodes that a quorum needs. */
   public int quorum() {
     return twoNode ? 1 : votes / 2 + 1;
   }

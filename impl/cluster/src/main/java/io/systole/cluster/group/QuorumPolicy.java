@@ -1,12 +1,12 @@
 package io.systole.cluster.group;
 
 /**
- * When the nodes of a view may act for the whole cluster.
+ * The rule by which the nodes of a view may act for the whole cluster.
  *
- * @param expectedVotes how many nodes the cluster has; one vote each
- * @param twoNode either of two nodes may act alone; fencing then decides between them
- * @param waitForAll a node that starts is not quorate before it has seen all nodes at once, or one
- *     that has. In two-node mode this is what keeps a node that boots without its peer from
+ * @param expectedVotes the number of nodes in the cluster; each has one vote
+ * @param twoNode whether either of two nodes may act alone; fencing then decides between them
+ * @param waitForAll whether a starting node lacks quorum until it has seen all nodes at once, or
+ *     has met a node that did. In two-node mode this keeps a node that boots without its peer from
  *     starting everything a second time.
  */
 public record QuorumPolicy(int expectedVotes, boolean twoNode, boolean waitForAll) {
@@ -30,7 +30,7 @@ public record QuorumPolicy(int expectedVotes, boolean twoNode, boolean waitForAl
     return new QuorumPolicy(expectedVotes, false, false);
   }
 
-  /** Two nodes of which either is enough, once they have met. */
+  /** Two-node mode: after the nodes have met once, either node alone is quorate. */
   public static QuorumPolicy twoNodes() {
     return new QuorumPolicy(2, true, true);
   }

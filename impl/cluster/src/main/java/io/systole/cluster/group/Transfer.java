@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The end of a state transfer: every node of the view has announced itself. */
+/** Completes a state transfer, once every node of the view has sent its announcement. */
 final class Transfer {
 
   private Transfer() {}
@@ -78,7 +78,7 @@ final class Transfer {
     return all.buildOrThrow();
   }
 
-  /** Reports a view without those that left and returned since the last view, if there are any. */
+  /** Reports a view without the nodes and processes that left and returned, if there are any. */
   private static void reportGone(
       GroupsState before,
       GroupsState after,
@@ -101,7 +101,7 @@ final class Transfer {
     effects.add(new TellView(group, new View(id, nodes, stayed, quorum.quorum(), quorate)));
   }
 
-  /** Those that are not something else than they were before. */
+  /** Returns the names that are new, or whose value is equal before and after. */
   private static <V> ImmutableSortedSet<NodeName> kept(
       Set<NodeName> names,
       ImmutableSortedMap<NodeName, V> before,

@@ -1,6 +1,6 @@
 /**
- * Process groups on top of a cluster of nodes: a pure core that every engine which orders messages
- * among nodes shares.
+ * Process groups on top of a cluster of nodes. This pure core serves every engine that orders
+ * messages among nodes.
  */
 @NullMarked
 package io.systole.cluster.group;

@@ -20,12 +20,12 @@ import org.jgroups.View;
 import org.jgroups.util.ExtendedUUID;
 import org.jspecify.annotations.Nullable;
 
-/** A JGroups channel that speaks of nodes and their messages. */
+/** Wraps this node's JGroups channel: connects it, queues outgoing messages, and reports events. */
 final class Channel {
 
   private static final Logger LOG = Logger.getLogger(Channel.class.getName());
 
-  /** How long it takes, after twice the silence, until a node's last life is seen as over. */
+  /** Added to twice the silence timeout: the wait until the node's previous run counts as ended. */
   private static final Duration LAST_LIFE = Duration.ofSeconds(4);
 
   private final JGroupsOptions options;
@@ -44,7 +44,7 @@ final class Channel {
 
     void entered(View view);
 
-    /** May be held up, which holds the senders up. */
+    /** Receives a message. It may block, which slows the senders down. */
     void arrived(Address from, Envelope envelope);
 
     void lost(String reason);
@@ -66,7 +66,7 @@ final class Channel {
       EncryptionLayer seal =
           new EncryptionLayer(new MessageCipher(options.key(), options.cluster()), keys);
       JChannel made = new JChannel(Stack.of(options, seal));
-      // It would answer to anyone, on a port of its own.
+      // The diagnostics handler would answer anyone, on an extra port.
       made.getProtocolStack().getTransport().getDiagnosticsHandler().setEnabled(false);
       made.addAddressGenerator(() -> address);
       made.setName(options.self().value());
@@ -80,7 +80,7 @@ final class Channel {
     }
   }
 
-  /** Differs between two starts of one node. */
+  /** A number that differs between two starts of one node. */
   long incarnation() {
     return NodeAddress.incarnation(address);
   }
@@ -89,7 +89,7 @@ final class Channel {
     return channel;
   }
 
-  /** Enters the cluster, which takes a second or two. */
+  /** Joins the cluster, which takes a second or two. */
   void connect() throws EngineException {
     InetSocketAddress here = options.address();
     try {
@@ -128,22 +128,22 @@ final class Channel {
     }
   }
 
-  /** This start's address. */
+  /** This node's JGroups address, which is new at each start. */
   Address address() {
     return address;
   }
 
-  /** The node has its place among the nodes. */
+  /** Records that this node was admitted to a view, so that {@code connect} can return. */
   void entered() {
     entered.countDown();
   }
 
-  /** The node has no place among the nodes yet. */
+  /** Records why this node is not admitted to a view yet. */
   void waits(String reason) {
     refusal = reason;
   }
 
-  /** Nodes that are not members and whose messages came lately. */
+  /** The nodes that recently sent messages but are not configured as members. */
   ImmutableSortedSet<String> strangers() {
     return keys.strangers();
   }
@@ -160,7 +160,7 @@ final class Channel {
     outbox.hold(messages);
   }
 
-  /** Waits while much is still to be sent. */
+  /** Blocks while too many messages are queued for sending. */
   void awaitRoom() {
     outbox.awaitRoom();
   }
@@ -212,7 +212,7 @@ final class Channel {
         Envelope envelope =
             Envelope.read(message.getArray(), message.getOffset(), message.getLength());
         if (!envelope.isOrdered()) {
-          // Passing on for others is sending too: who sends faster than this node is held up here.
+          // The sequencer relays this message. Waiting for queue space slows a too fast sender.
           outbox.awaitRoom();
         }
         listener.arrived(message.getSrc(), envelope);
@@ -225,7 +225,7 @@ final class Channel {
     }
   }
 
-  /** The end of the channel from below. */
+  /** Reports the loss of the engine when JGroups closes the channel by itself. */
   private final class Closing implements ChannelListener {
 
     @Override

@@ -20,7 +20,7 @@ import javax.crypto.spec.HKDFParameterSpec;
  */
 public final class ClusterKey {
 
-  /** Shorter keys are guessed. */
+  /** A shorter key could be guessed. */
   public static final int MIN_BYTES = 16;
 
   private static final int MAX_BYTES = 4096;
@@ -36,9 +36,9 @@ public final class ClusterKey {
   }
 
   /**
-   * A key from memory.
+   * Creates a key from bytes.
    *
-   * @throws EngineException if it is too short
+   * @throws EngineException if the secret is too short
    */
   public static ClusterKey of(byte[] secret) throws EngineException {
     if (secret.length < MIN_BYTES) {
@@ -53,13 +53,13 @@ public final class ClusterKey {
   }
 
   /**
-   * Reads the key of a file, all of whose bytes count. While it is being changed, the keys in
-   * {@code FILE.next} and {@code FILE.previous} are accepted too.
+   * Reads a key file; the whole content is the secret. During a key rotation, the keys in {@code
+   * FILE.next} and {@code FILE.previous} are accepted too.
    *
-   * @throws EngineException if there is none, or if others than its owner and group can read it
+   * @throws EngineException if the file is missing, or users beyond its owner and group can read it
    */
   public static ClusterKey read(Path file) throws EngineException {
-    // The next key is renamed to the file. In this order no reading misses it.
+    // A rotation renames FILE.next to FILE. Reading FILE last never misses that key.
     ImmutableList.Builder<ClusterKey> others = ImmutableList.builder();
     for (String suffix : ImmutableList.of(".next", ".previous")) {
       Path other = Path.of(file + suffix);
@@ -70,14 +70,14 @@ public final class ClusterKey {
     return new ClusterKey(readOne(file).secret, others.build(), Optional.of(file));
   }
 
-  /** The keys as their files have them now; empty if they are the same. */
+  /** Reads the key files again, and returns empty if the keys are unchanged. */
   Optional<ClusterKey> changed() throws EngineException {
     return file.isEmpty()
         ? Optional.empty()
         : Optional.of(read(file.get())).filter(now -> !now.secrets().equals(secrets()));
   }
 
-  /** All keys that open messages. The first also seals them. */
+  /** All keys that are accepted for decryption. The first key is also used for encryption. */
   ImmutableList<ClusterKey> accepted() {
     return ImmutableList.<ClusterKey>builder().add(this).addAll(others).build();
   }
@@ -109,7 +109,7 @@ public final class ClusterKey {
     }
   }
 
-  /** The key of one node's session in one cluster. */
+  /** Derives the key of one node's session from the cluster's name and the session's salt. */
   SecretKey session(String cluster, byte[] salt) throws GeneralSecurityException {
     byte[] purpose = ("systole seal 1 " + cluster).getBytes(StandardCharsets.UTF_8);
     return KDF.getInstance("HKDF-SHA256")

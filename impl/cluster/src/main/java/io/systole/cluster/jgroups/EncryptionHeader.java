@@ -21,7 +21,7 @@ public final class EncryptionHeader extends Header {
   private boolean refusal;
   private @Nullable IpAddress sender;
 
-  /** For JGroups, which reads into it. */
+  /** Creates an empty header, which JGroups fills when it deserializes a message. */
   public EncryptionHeader() {
     this.salt = new byte[SALT_BYTES];
   }
@@ -29,10 +29,10 @@ public final class EncryptionHeader extends Header {
   /**
    * The header of a message.
    *
-   * @param salt names the session
-   * @param count which message of the session
-   * @param refusal whether it only reports that a message could not be opened
-   * @param sender where the sending node listens
+   * @param salt the salt that identifies the session
+   * @param count the message's number within the session
+   * @param refusal whether the message only reports that another message was rejected
+   * @param sender the address at which the sending node listens
    */
   EncryptionHeader(byte[] salt, long count, boolean refusal, @Nullable IpAddress sender) {
     this.salt = salt;

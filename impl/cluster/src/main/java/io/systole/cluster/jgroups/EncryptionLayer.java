@@ -23,10 +23,10 @@ import org.jgroups.util.Util;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The layer right above the transport: whatever leaves the node, headers and all, is encrypted and
- * authenticated with the cluster's key, and whatever was not is dropped and reported. So a node
- * with another key can neither read nor send messages. JGroups' own encryption leaves headers and
- * empty messages in the clear and does not authenticate.
+ * The JGroups layer right above the transport. It encrypts and authenticates every outgoing
+ * message, headers included, with the cluster's key. It drops and reports incoming messages that
+ * fail this check. So a node with another key can neither read nor send messages. JGroups' own
+ * encryption leaves headers and empty messages in the clear, and does not authenticate.
  */
 public final class EncryptionLayer extends Protocol {
 
@@ -49,21 +49,19 @@ public final class EncryptionLayer extends Protocol {
   private final Listener listener;
   private final AtomicLong lastRefusal = new AtomicLong(System.nanoTime() - REFUSAL_INTERVAL_NANOS);
 
-  /** Is notified of keys that do not match. */
+  /** Receives reports of mismatched keys, and decides which senders are admitted. */
   interface Listener {
 
-    /** Something came that this cluster's key does not open. */
+    /** A message arrived that this cluster's key does not decrypt. */
     void couldNotOpen(@Nullable InetSocketAddress from);
 
     /** A node could not decrypt a message from this node. This report is not authenticated. */
     void couldNotBeOpenedBy(@Nullable InetSocketAddress by);
 
-    /**
-     * Whether messages of the node at {@code source} are taken. They were made with the right key.
-     */
+    /** Whether to accept correctly encrypted messages from the node at {@code source}. */
     boolean admits(Address source);
 
-    /** Whether a node of this cluster listens there. */
+    /** Whether {@code address} is the address of a configured member. */
     boolean isMember(InetSocketAddress address);
   }
 
@@ -182,7 +180,7 @@ public final class EncryptionLayer extends Protocol {
     }
   }
 
-  /** Whether what stands outside is what stands inside, where nobody can change it. */
+  /** Whether the outer sender and addressing mode match the authenticated inner message. */
   private static boolean sameWay(Message outer, Message inner) {
     Address source = inner.getSrc();
     return source != null

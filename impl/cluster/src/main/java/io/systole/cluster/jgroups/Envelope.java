@@ -32,7 +32,7 @@ final class Envelope {
     return new Envelope(false, view, sender, payload);
   }
 
-  /** The same message, as the sequencer passes it on. */
+  /** Returns this message marked as ordered, which is how the sequencer passes it on. */
   Envelope inOrder() {
     return new Envelope(true, view, sender, payload);
   }
@@ -70,7 +70,7 @@ final class Envelope {
   /**
    * Reads an envelope.
    *
-   * @throws IOException if the bytes are none
+   * @throws IOException if the bytes are not a valid envelope
    */
   static Envelope read(byte[] bytes, int offset, int length) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes, offset, length));

@@ -30,12 +30,12 @@ import org.jgroups.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The embedded engine: one channel a node, and on it the groups of this node's processes.
+ * The embedded engine: one JGroups channel per node carries the groups of the node's processes.
  *
- * <p>One thread owns the state and calls the listeners; a listener must return quickly and may call
- * this engine. Another sends, since JGroups holds a sender up while the network can't take more. A
- * view's number is JGroups' own, which grows while any node of a view before it lives; so a view id
- * is unique among all views that a running node has seen.
+ * <p>One thread, the loop, owns the state and calls the listeners. A listener must return quickly,
+ * and may call this engine. A second thread sends, because JGroups blocks a sender while the
+ * network is congested. View numbers come from JGroups, and keep growing as long as any node of an
+ * earlier view lives. So a view id is unique among all views that a running node has seen.
  */
 public final class JGroupsEngine implements ClusterEngine {
 
@@ -78,10 +78,10 @@ public final class JGroupsEngine implements ClusterEngine {
   }
 
   /**
-   * Starts the engine, which forms a view of its own or enters that of the others.
+   * Starts the engine, which forms its own view or joins the view of the other nodes.
    *
-   * @throws EngineException if the port can't be had, if the others have another key or another
-   *     protocol version, or if a node of this name is there already
+   * @throws EngineException if the port can't be bound, if the other nodes have another key or
+   *     protocol version, or if a node of this name is in the cluster already
    */
   public static JGroupsEngine open(JGroupsOptions options) throws EngineException {
     JGroupsEngine engine = new JGroupsEngine(options);
@@ -141,7 +141,7 @@ public final class JGroupsEngine implements ClusterEngine {
     }
   }
 
-  /** For tests that hurt the channel. */
+  /** For tests that inject faults into the channel. */
   Channel channel() {
     return channel;
   }

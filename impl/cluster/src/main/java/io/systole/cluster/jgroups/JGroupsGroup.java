@@ -5,7 +5,7 @@ import io.systole.cluster.EngineListener;
 import io.systole.xml.Element;
 import java.util.function.Consumer;
 
-/** A membership of a group, of which at most one a node and group is open. */
+/** A process's membership of a group. At most one membership is open per node and group. */
 final class JGroupsGroup implements ClusterEngine.Group {
 
   private final JGroupsEngine engine;

@@ -4,16 +4,16 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jgroups.logging.LogFactory;
 
-/** Sends what JGroups logs to the JDK's logger, from warnings upwards. */
+/** Sends JGroups' warnings and errors to the JDK's logger. */
 final class JGroupsLog {
 
-  /** Held, since the JDK forgets the level of a logger that nobody holds. */
+  /** A strong reference, because the JDK forgets the level of an unreferenced logger. */
   private static final Logger ROOT = Logger.getLogger("org.jgroups");
 
-  /** Warns of every connection whose peer stops. The views already report lost nodes. */
+  /** Turned off: it warns of every connection whose peer stops, and views already report that. */
   private static final Logger CONNECTIONS = Logger.getLogger("org.jgroups.protocols.TCP");
 
-  /** Complains of messages that cross a node's leave. */
+  /** Limited to errors: it warns of messages that are in transit when a node leaves. */
   private static final Logger UNICASTS = Logger.getLogger("org.jgroups.protocols.UNICAST3");
 
   private JGroupsLog() {}

@@ -10,12 +10,12 @@ import java.time.Duration;
  * The settings of the embedded engine.
  *
  * @param self this node, one of {@code members}
- * @param cluster nodes with another cluster name are ignored
- * @param key shared by the nodes
- * @param quorum when the nodes may act
- * @param members where each node listens
- * @param silence a node that is silent for this time is lost; one whose process ended is lost at
- *     once
+ * @param cluster the cluster's name; nodes with another cluster name are ignored
+ * @param key the secret that all nodes share
+ * @param quorum the rule for the quorum
+ * @param members the address at which each node listens
+ * @param silence the time after which a silent node counts as lost; a node whose process has ended
+ *     is lost at once
  */
 public record JGroupsOptions(
     NodeName self,

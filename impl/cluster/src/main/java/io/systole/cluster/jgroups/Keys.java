@@ -78,7 +78,7 @@ final class Keys implements EncryptionLayer.Listener {
     present = Set.copyOf(view.getMembers());
   }
 
-  /** Admits nodes of another version, whose address has no name. {@link Roster} leaves them out. */
+  /** Also admits nodes of another version, whose name is unknown. {@link Roster} omits them. */
   @Override
   public boolean admits(Address source) {
     if (present.contains(source)) {

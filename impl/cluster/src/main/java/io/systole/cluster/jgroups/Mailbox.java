@@ -23,7 +23,7 @@ final class Mailbox {
   private final Semaphore room = new Semaphore(MAX_MESSAGES);
   private volatile @Nullable Thread reader;
 
-  /** The thread that calls {@link #next}. */
+  /** Registers the thread that calls {@link #next}. */
   void readBy(Thread thread) {
     reader = thread;
   }
@@ -32,7 +32,7 @@ final class Mailbox {
     return Thread.currentThread().equals(reader);
   }
 
-  /** Adds something that must not be held up. */
+  /** Adds a task without blocking. */
   void add(Runnable letter) {
     if (isReader()) {
       own.add(letter);
@@ -41,7 +41,7 @@ final class Mailbox {
     }
   }
 
-  /** Adds a message, once there is room. */
+  /** Adds a task that handles a message. It blocks while the queue is full. */
   void addMessage(Runnable letter) {
     room.acquireUninterruptibly();
     letters.add(() -> {
@@ -50,12 +50,12 @@ final class Mailbox {
     });
   }
 
-  /** Lets everybody in who waits, since nothing is read any more. */
+  /** Releases all blocked callers when the queue is no longer read. */
   void open() {
     room.release(MAX_MESSAGES);
   }
 
-  /** The next thing to do, or null if there is none within {@code wait}. */
+  /** The next task, or null if none arrives within {@code wait}. */
   @Nullable Runnable next(Duration wait) throws InterruptedException {
     Runnable first = own.poll();
     return first != null ? first : letters.poll(wait.toNanos(), TimeUnit.NANOSECONDS);

@@ -52,9 +52,9 @@ final class MessageCipher {
   }
 
   /**
-   * Opens what another session (or this one) sealed.
+   * Decrypts a message of any session.
    *
-   * @throws GeneralSecurityException if it was not sealed with this key, or was changed since
+   * @throws GeneralSecurityException if no accepted key encrypted the message, or it was altered
    */
   byte[] open(EncryptionHeader header, byte[] sealed, int offset, int length)
       throws GeneralSecurityException {
@@ -72,7 +72,7 @@ final class MessageCipher {
     throw failure;
   }
 
-  /** A new session, if the files of the keys have changed. It knows no session of a dropped key. */
+  /** Returns a new cipher if the key files have changed. It caches no session of a dropped key. */
   Optional<MessageCipher> renewed() throws EngineException, GeneralSecurityException {
     Optional<ClusterKey> changed = key.changed();
     return changed.isEmpty()
@@ -106,7 +106,7 @@ final class MessageCipher {
     return List.copyOf(all);
   }
 
-  /** Only keys that opened something are kept, so that a stranger can't fill the memory. */
+  /** Caches a session key after a successful decryption only, so strangers can't fill memory. */
   private void remember(byte[] sessionSalt, SecretKey session) {
     synchronized (sessions) {
       sessions.putIfAbsent(ByteBuffer.wrap(sessionSalt), session);

@@ -14,9 +14,9 @@ import org.jgroups.Address;
 import org.jgroups.util.ExtendedUUID;
 
 /**
- * A node's address in JGroups: unique for each start of its engine, and with the node's name, its
- * protocol version and its member list in it, so that every member of a view knows them of every
- * other. Of a listed name there is only a checksum, since each message carries addresses.
+ * A node's address in JGroups, which is unique for each start of its engine. It contains the node's
+ * name, protocol version and member list, so that all members of a view know these facts of each
+ * other. The list holds only checksums of names, because every message carries addresses.
  */
 final class NodeAddress {
 
@@ -24,7 +24,7 @@ final class NodeAddress {
   private static final String VERSION = "v";
   private static final String OUR_VERSION = Integer.toString(GroupCodec.VERSION);
 
-  /** A member list is in several values, {@code m0} and so on, since one has 255 bytes at most. */
+  /** The key prefix of the member list: {@code m0} and so on, as a value has at most 255 bytes. */
   private static final String MEMBERS = "m";
 
   private static final int MEMBERS_PER_VALUE = 63;
@@ -50,8 +50,8 @@ final class NodeAddress {
   }
 
   /**
-   * The checksums of the nodes that the node at {@code address} lists; empty if the address lacks
-   * them, as in earlier versions.
+   * The checksums of the node names in the member list of {@code address}. Empty if the address has
+   * no list, as in earlier versions.
    */
   static Optional<Set<Integer>> members(Address address) {
     if (!(address instanceof ExtendedUUID uuid) || !uuid.keyExists(MEMBERS + 0)) {
@@ -75,7 +75,7 @@ final class NodeAddress {
     return (int) checksum.getValue();
   }
 
-  /** The node's name, if the address is one of ours and of our version. */
+  /** The node's name, if this is a Systole address of the same protocol version. */
   static Optional<NodeName> name(Address address) {
     if (!(address instanceof ExtendedUUID uuid)) {
       return Optional.empty();

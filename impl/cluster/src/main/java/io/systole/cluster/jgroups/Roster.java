@@ -17,15 +17,16 @@ import org.jgroups.Address;
 import org.jgroups.View;
 
 /**
- * Which address of a JGroups view stands for which node. All members of a view decide alike, for
- * they see the same addresses in the same order.
+ * Maps the addresses of a JGroups view to nodes. All members of a view compute the same mapping,
+ * because they see the same addresses in the same order.
  *
- * <p>Where two have one name the older does: either the newer is a node that started before its
- * last life was seen to be over, and takes its place then, or it is a second node of the same name,
- * and never does.
+ * <p>If two addresses have the same name, the older address counts. The newer address is either a
+ * restarted node, which is admitted once its previous run has left the view, or a second node of
+ * the same name, which is never admitted.
  *
- * <p>Only nodes that have each other in their member lists stand together. Where lists differ,
- * those that most nodes list come first. So a stranger has no place, even if it was there first.
+ * <p>Nodes are admitted together only if they have each other in their member lists. If the lists
+ * differ, the nodes that are listed most often are admitted first. So an unlisted node is not
+ * admitted, even if it was in the view first.
  */
 final class Roster {
 
@@ -34,7 +35,7 @@ final class Roster {
   private final Map<Address, NodeName> names = new HashMap<>();
   private final Map<Address, String> strangers = new LinkedHashMap<>();
 
-  /** A node that may have a place, if the others list it. */
+  /** A node that is admitted if the other nodes list it as a member. */
   private record Candidate(
       NodeName name, Address address, int checksum, Optional<Set<Integer>> members) {
 
@@ -72,7 +73,7 @@ final class Roster {
       listed.put(one, candidates.stream().filter(other -> other.lists(one)).count());
     }
     List<Candidate> ordered = new ArrayList<>(candidates);
-    // Of those that are listed as often the older comes first, for the sort is stable.
+    // The sort is stable, so the older node comes first among nodes listed equally often.
     ordered.sort(Comparator.comparing((Candidate one) -> listed.getOrDefault(one, 0L)).reversed());
     List<Candidate> placed = new ArrayList<>();
     for (Candidate one : ordered) {
@@ -89,12 +90,11 @@ final class Roster {
     }
   }
 
-  /** The node that an address stands for. */
   Optional<NodeName> name(Address address) {
     return Optional.ofNullable(names.get(address));
   }
 
-  /** The oldest node. */
+  /** The address of the oldest admitted node, which puts the messages in order. */
   Address sequencer() {
     return view.getMembers().stream().filter(names::containsKey).findFirst().orElseThrow();
   }
@@ -103,7 +103,7 @@ final class Roster {
     return names.containsKey(address);
   }
 
-  /** The addresses that stand for no node, with the reason and what to do. */
+  /** The addresses that were not admitted, each with the reason and the remedy. */
   Map<Address, String> strangers() {
     return strangers;
   }

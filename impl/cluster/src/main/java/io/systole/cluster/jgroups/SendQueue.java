@@ -9,12 +9,12 @@ import org.jgroups.Address;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that wait to be sent. The engine's own thread never waits when it adds one, because
- * nothing is sent while that thread stands still. Other threads call {@link #awaitRoom} first.
+ * The queue of outgoing messages. The engine's own thread never blocks when it adds a message,
+ * because that would stop all sending. Other threads call {@link #awaitRoom} first.
  */
 final class SendQueue {
 
-  /** With more messages than this the node cannot follow its cluster. */
+  /** The queue's capacity. A node that exceeds it cannot keep up with its cluster. */
   static final int HARD_LIMIT = 50_000;
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -23,7 +23,7 @@ final class SendQueue {
   private final SendLimiter limiter = new SendLimiter();
   private boolean open = true;
 
-  /** Bytes for one node, or for all if {@code to} is null. */
+  /** An outgoing message for one node, or for all nodes if {@code to} is null. */
   static final class Letter {
 
     private final @Nullable Address to;
@@ -59,7 +59,7 @@ final class SendQueue {
     }
   }
 
-  /** Sets how many more messages wait for a view to be complete, to be sent then. */
+  /** Sets how many further messages will be sent once a view is complete. */
   void hold(int messages) {
     limiter.hold(messages);
   }
@@ -69,7 +69,7 @@ final class SendQueue {
     limiter.awaitRoom();
   }
 
-  /** The next letter, or null once the outbox is closed. */
+  /** Waits for the next message. Returns null once the queue is closed. */
   @Nullable Letter take() {
     lock.lock();
     try {
@@ -86,7 +86,7 @@ final class SendQueue {
     }
   }
 
-  /** Ends all waiting. */
+  /** Closes the queue, and releases all blocked threads. */
   void close() {
     lock.lock();
     try {

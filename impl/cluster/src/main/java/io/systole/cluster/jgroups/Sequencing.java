@@ -17,20 +17,21 @@ import org.jgroups.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agreed order: each message goes to the oldest node of its view, which sends it to all. Both
- * ways keep the order of what one node sends, so all receive in the order in which the oldest node
- * sent.
+ * Creates the agreed order. Each message goes to the oldest node of its view, the sequencer, which
+ * sends it to all nodes. Both hops keep each sender's order, so all nodes receive the messages in
+ * the sequencer's order.
  *
- * <p>A message belongs to the view in which it was sent. What comes before its view waits for it;
- * what comes after is dropped by all, the sender included. One thread owns this.
+ * <p>A message belongs to the view in which it was sent. A message that arrives before its view is
+ * buffered. A message that arrives after its view has ended is dropped, even by the sender. Only
+ * one thread may use this class.
  */
 final class Sequencing {
 
   private static final Logger LOG = Logger.getLogger(Sequencing.class.getName());
 
   /**
-   * How many messages may be ahead of their view. Only announcements can be, one a node and those
-   * that were repeated, since a view is complete only once this node has announced itself.
+   * The most messages buffered until their view arrives. Only announcements can be early (one per
+   * node, plus repeats), because a view is complete only after this node's announcement.
    */
   private static final int MAX_EARLY = 4096;
 
@@ -39,20 +40,20 @@ final class Sequencing {
   private final List<Early> early = new ArrayList<>();
   private @Nullable Present present;
 
-  /** Where views, messages and letters go. */
+  /** Receives the views, the delivered messages, and the bytes to send. */
   interface Sink {
 
     void entered(NodeView view);
 
     void delivered(NodeName sender, NodeMessage message);
 
-    /** The node has no place in the cluster yet. */
+    /** This node is not admitted to the cluster yet. */
     void waits(String reason);
 
-    /** The node has no place in the cluster any more. */
+    /** This node was admitted before, but the new view excludes it. */
     void lost(String reason);
 
-    /** Sends to one node, or to all if {@code to} is null, each time in the order of the calls. */
+    /** Sends to one node, or to all nodes if {@code to} is null, in the order of the calls. */
     void send(@Nullable Address to, byte[] bytes);
   }
 
@@ -65,7 +66,7 @@ final class Sequencing {
     this.sink = sink;
   }
 
-  /** JGroups has a new view. */
+  /** Handles a new view from JGroups. */
   void entered(View view) {
     Roster roster = new Roster(view);
     roster.strangers().forEach(this::reportStranger);
@@ -112,7 +113,7 @@ final class Sequencing {
     }
   }
 
-  /** A letter came from a node. */
+  /** Handles an envelope from a node: delivers, relays, buffers or drops it. */
   void arrived(Address from, Envelope envelope) {
     Present here = present;
     ViewId view = envelope.view();

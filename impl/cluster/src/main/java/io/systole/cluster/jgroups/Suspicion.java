@@ -17,13 +17,13 @@ import org.jgroups.View;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
 
 /**
- * A node's report that a peer has lost its power. It goes to all nodes and past the sequencer,
- * which may be that peer. JGroups then asks the peer, and keeps it if it answers.
+ * A node's report that a peer has lost its power. It goes directly to all nodes, because the
+ * sequencer may be that peer. JGroups then probes the peer, and keeps it if it answers.
  *
- * @param view of a group
+ * @param view the group view in which the report is valid
  */
 record Suspicion(ViewId view, NodeName suspect) {
-  /** Differs from the first byte of each {@link Envelope}. */
+  /** The first byte of a suspicion. No {@link Envelope} begins with this byte. */
   static final byte KIND = 3;
 
   byte[] write() {
@@ -46,7 +46,7 @@ record Suspicion(ViewId view, NodeName suspect) {
     }
   }
 
-  /** Acts as a failure detector of the channel, unless the view has ended. */
+  /** Passes the suspect to JGroups as a failure detector would, unless the view has ended. */
   void raise(JChannel channel) {
     View present = channel.getView();
     if (present == null) {

@@ -1,6 +1,6 @@
 /**
- * The embedded engine: one JGroups channel a node over TCP, sealed with the cluster's key, with
- * quorum and process groups of our own on top.
+ * The embedded engine: one JGroups channel per node over TCP, encrypted with the cluster's key.
+ * Systole adds its own quorum and process groups on top.
  */
 @NullMarked
 package io.systole.cluster.jgroups;

@@ -6,34 +6,34 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts messages into frames that an engine takes, and puts one sender's together again.
+ * Splits messages into frames that an engine accepts, and reassembles the frames of one sender.
  *
- * <p>A frame is a version (1 byte), the message's length and the frame's place in it (4 bytes each,
- * big endian), and bytes. The frames of a message follow each other; one that begins anew ends a
- * message that was not finished, which is then dropped.
+ * <p>A frame has a version (1 byte), the message's length and the frame's offset in the message (4
+ * bytes each, big endian), and the payload. The frames of a message follow each other. When a new
+ * message begins, an unfinished message is dropped.
  */
 public final class Frames {
 
   /** The maximum payload of a frame, without its header. An engine accepts slightly more. */
   public static final int MAX_BYTES = 60_000;
 
-  /** Since 2 the message may be packed. */
+  /** The version of the frame format. Since version 2, the message may be compressed. */
   private static final byte VERSION = 2;
 
   private static final int HEAD = 1 + Integer.BYTES + Integer.BYTES;
 
-  /** The most that is put together. */
+  /** The size limit of a reassembled message, in bytes. */
   private final int maxMessage;
 
   private byte @Nullable [] begun;
   private int filled;
 
-  /** Puts together the frames of one sender, up to messages of {@code maxMessage} bytes. */
+  /** Creates the reassembler for one sender's messages of up to {@code maxMessage} bytes. */
   public Frames(int maxMessage) {
     this.maxMessage = maxMessage;
   }
 
-  /** A frame that does not fit, in a sentence for the administrator. */
+  /** A frame is invalid or out of sequence. The message is meant for the administrator. */
   public static final class MalformedException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -43,7 +43,6 @@ public final class Frames {
     }
   }
 
-  /** The frames of a message. */
   public static ImmutableList<byte[]> cut(byte[] message) {
     ImmutableList.Builder<byte[]> frames = ImmutableList.builder();
     int at = 0;
@@ -62,7 +61,7 @@ public final class Frames {
     return frames.build();
   }
 
-  /** Adds the sender's next frame, and gives the message if it was the last one. */
+  /** Adds the sender's next frame, and returns the message if this frame completes it. */
   public Optional<byte[]> add(byte[] frame) throws MalformedException {
     ByteBuffer head = ByteBuffer.wrap(frame);
     if (frame.length < HEAD || head.get() != VERSION) {

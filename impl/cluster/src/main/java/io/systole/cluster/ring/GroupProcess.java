@@ -6,7 +6,7 @@ import java.util.Comparator;
 /**
  * A process that is in a group.
  *
- * @param pid as its own node knows it
+ * @param pid the process id on its own node
  */
 public record GroupProcess(NodeName node, long pid) implements Comparable<GroupProcess> {
 

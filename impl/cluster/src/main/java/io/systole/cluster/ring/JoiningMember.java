@@ -19,15 +19,15 @@ import io.systole.kernel.Step;
 import java.util.TreeSet;
 
 /**
- * The steps of a process that joins an existing ring, until it has the state of the others.
+ * The steps of a process that joins an existing ring, until it has received the group's state.
  *
- * <p>If all that were there leave before they answer, nobody knows, and those that have asked see
- * it: they receive each other's questions and no answer. After a while the least of them answers
- * itself, and counts from a new base.
+ * <p>If all earlier members leave before they answer, no process has the state. The joining
+ * processes notice that, because they receive each other's requests and no answer. After a timeout,
+ * the process that sorts first answers its own request, and numbers the views from a new base.
  */
 final class JoiningMember {
 
-  /** The maximum number of events buffered before the answer. With more, the process asks again. */
+  /** The most events buffered until the state arrives. With more, the process asks again. */
   private static final int MAX_SINCE = 100_000;
 
   private JoiningMember() {}
@@ -175,7 +175,7 @@ final class JoiningMember {
   private static RingGroupState remember(
       RingGroupState state, Asking asking, RingGroupEvent event) {
     if (asking.since().size() >= MAX_SINCE) {
-      // Too long without an answer: what is forgotten here makes this question worthless.
+      // The buffer is full. Drop it, and change the nonce so that a late answer is ignored.
       return state
           .draft()
           .members(members(state, asking))
@@ -191,7 +191,7 @@ final class JoiningMember {
     return state.draft().standing(new Asking(asking.heard(), since, asking.asking())).build();
   }
 
-  /** Whether nobody knows more than this process, and it is the one to go ahead. */
+  /** Whether all members are asking for the state, and this process sorts first among them. */
   private static boolean mustFind(RingGroupState state, Asking asking) {
     ImmutableSortedSet<GroupProcess> members = members(state, asking);
     return asking.heard()

@@ -4,7 +4,7 @@ package io.systole.cluster.ring;
  * The quorum state that an engine reports for a ring.
  *
  * @param quorate whether the ring's nodes may act for the whole cluster
- * @param quorum how many nodes are needed for that
+ * @param quorum the number of nodes that a quorum needs
  */
 public record QuorumState(boolean quorate, int quorum) {
 

@@ -17,25 +17,24 @@ import io.systole.kernel.Step;
 import io.systole.xml.Element;
 
 /**
- * Views of one process group, computed alike by all its processes.
+ * The views of one process group, which all its processes compute identically.
  *
- * <p>The engine reports a group's processes and of rings in one order with the messages, but the
- * quorum by another way, to each node at another time. So each process <em>claims</em> to the group
- * the quorum state of its node. The first claim delivered in a ring completes the ring's first
- * view; no process waits for any other, and one that is stopped holds nobody up. If claims differ,
- * the more careful one holds.
+ * <p>The engine reports changes of processes and rings in one order with the messages. It reports
+ * the quorum separately, at a different time on each node. So each process sends its node's quorum
+ * state to the group as a <em>claim</em>. The first claim delivered in a ring completes the ring's
+ * first view. No process waits for a particular peer, so a paused process delays nobody. If claims
+ * differ, the stricter claim counts.
  *
  * <p>A view's number is the ring's sequence times {@link RingViews#VIEWS_A_RING} plus a count of
- * changes. With a new ring all count from zero. A process that comes while a ring lasts asks for
- * the count, and applies to the answer the events since its question; with that it is a member, and
- * not before, so that it receives all messages of its first view. One that is alone counts from the
- * time of day, so that its numbers are greater than those of whoever was there before it.
+ * changes. In a new ring all processes count from zero. A process that joins an existing ring asks
+ * for the count, and applies the events since its request to the answer. Only then is it a member,
+ * so that it receives all messages of its first view. A process that finds the group empty counts
+ * from a random base, so that its view numbers differ from those of earlier members.
  *
- * <p>A message counts in the ring in which it was sent, or not at all: a sender that has not
- * received its own message when the next ring's first view comes knows that nobody will receive it
- * from now on.
+ * <p>A message is delivered in the ring in which it was sent, or not at all. If a sender has not
+ * received its own message before the next ring's first view, no process will receive it any more.
  *
- * <p>A node that went and came back within one change of rings is reported as gone first.
+ * <p>A node that left and returned within one change of rings is first reported as gone.
  */
 public final class RingGroup implements Machine<RingGroupState, RingGroupEvent, RingGroupEffect> {
 
@@ -67,7 +66,7 @@ public final class RingGroup implements Machine<RingGroupState, RingGroupEvent, 
       return Step.to(state, new Multicast(new RingMessage.Said(state.ringId(), payload)));
     }
     if (state.waiting().size() >= MAX_WAITING) {
-      // A message that is not sent would be a hole among its sender's.
+      // End the membership, because dropping the message would leave an unnoticed gap.
       return Step.to(
           state.draft().waiting(ImmutableList.of()).build(),
           new TellDisconnected("more than " + MAX_WAITING + " messages wait for a view"));

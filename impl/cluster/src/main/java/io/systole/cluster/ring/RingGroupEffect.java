@@ -15,6 +15,6 @@ public sealed interface RingGroupEffect {
 
   record Deliver(NodeName sender, Element payload) implements RingGroupEffect {}
 
-  /** The membership can't go on. */
+  /** Notify the listener that the membership has ended. */
   record TellDisconnected(String reason) implements RingGroupEffect {}
 }

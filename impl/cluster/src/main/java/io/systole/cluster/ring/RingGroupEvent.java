@@ -4,24 +4,24 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 
-/** The inputs of {@link RingGroup}. All but the local ones arrive in the same order everywhere. */
+/** The inputs of {@link RingGroup}. Non-local events arrive in the same order on all nodes. */
 public sealed interface RingGroupEvent {
 
   /**
-   * A process came or went.
+   * A process joined or left the group.
    *
-   * @param members all that are in the group now
-   * @param down the nodes that went and took their processes along
-   * @param turning whether a new ring is the cause; it is reported next
+   * @param members all processes that are in the group now
+   * @param down the nodes whose loss removed processes from the group
+   * @param turning whether a new ring is the cause; that ring is reported next
    */
   record MembersChanged(
       ImmutableSortedSet<GroupProcess> members, ImmutableSortedSet<NodeName> down, boolean turning)
       implements RingGroupEvent {}
 
-  /** There is a new ring; or, first of all, this is the present one. */
+  /** A new ring has formed. The first such event reports the ring that already exists. */
   record RingChanged(Ring ring) implements RingGroupEvent {}
 
-  /** A word of a member, this process included. */
+  /** A message arrived from a member, which may be this process. */
   record Received(GroupProcess sender, RingMessage word) implements RingGroupEvent {}
 
   /** This node's engine reports the quorum state. */
@@ -31,9 +31,9 @@ public sealed interface RingGroupEvent {
   record SendRequested(Element payload) implements RingGroupEvent {}
 
   /**
-   * Nobody has answered for long.
+   * No member has answered the request for the group's state in time.
    *
-   * @param base as in {@link RingGroupState#base}
+   * @param base a fresh random base for view numbers, see {@link RingGroupState#base}
    */
   record AnswerOverdue(long base) implements RingGroupEvent {}
 }

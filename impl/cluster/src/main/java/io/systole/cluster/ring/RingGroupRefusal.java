@@ -10,14 +10,14 @@ public enum RingGroupRefusal implements Refusal {
   OTHER_RING,
   /** The sender is not in the group. */
   UNKNOWN_SENDER,
-  /** It is for somebody else, or for an earlier question. */
+  /** The message is meant for another process, or belongs to an earlier request. */
   NOT_FOR_US,
-  /** There is nothing new in it. */
+  /** The reported ring is already known. */
   NOTHING_NEW,
   /** This process has not yet received the group's state. */
   UNSETTLED,
-  /** Nothing was asked. */
+  /** This process is not waiting for the group's state. */
   NOT_ASKING,
-  /** More waits than may. */
+  /** Too many messages are waiting. */
   FULL
 }

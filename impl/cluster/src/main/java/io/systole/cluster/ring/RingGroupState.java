@@ -12,16 +12,16 @@ import java.util.Optional;
  * The state of a group in one process.
  *
  * @param self this process
- * @param base from where a process counts that is the first of a ring's life to be in the group
- * @param nonce greater than that of any question asked
- * @param standing whether this process knows what all know
- * @param ring the present one
- * @param turning whether processes went with a ring whose successor is not known yet
- * @param members as the engine reports them
- * @param down nodes that went since the last view
+ * @param base the start of the view count if this process finds the group empty
+ * @param nonce the number of the latest request for the group's state; it only grows
+ * @param standing whether this process has the group's shared state
+ * @param ring the current ring
+ * @param turning whether the ring is changing, and the new ring is not reported yet
+ * @param members the group's processes as the engine reports them
+ * @param down the nodes that left since the last view
  * @param own the quorum state from this node's engine
  * @param claimed the quorum state that this process sent in this ring
- * @param told the last view
+ * @param told the last view reported to the listener
  * @param waiting the messages to send once there is a view of this ring
  */
 public record RingGroupState(
@@ -38,36 +38,36 @@ public record RingGroupState(
     Optional<View> told,
     ImmutableList<Element> waiting) {
 
-  /** The upper half of a ring's numbers is left for counting. */
+  /** The limit for a base, which leaves the upper half of a ring's view numbers for counting. */
   public static final long BASES = RingViews.VIEWS_A_RING / 2;
 
   /** Whether a process has the state that was agreed before it joined. */
   public sealed interface Standing {
 
-    /** The engine has not let it in. */
+    /** The engine has not admitted the process to the group yet. */
     record Outside() implements Standing {}
 
     /**
      * The process has asked for the group's state.
      *
-     * @param heard whether its own question was delivered; what comes after waits for the answer
-     * @param since what came after
-     * @param asking the others that have asked and were not answered
+     * @param heard whether its own request was delivered; later events wait for the answer
+     * @param since the events since its own request was delivered
+     * @param asking the other processes that have asked and were not answered
      */
     record Asking(
         boolean heard, ImmutableList<RingGroupEvent> since, ImmutableSortedSet<GroupProcess> asking)
         implements Standing {}
 
-    /** It knows what all know. */
+    /** The process has the group's shared state. */
     record Settled(Knowledge knowledge) implements Standing {}
   }
 
   /**
-   * Before the engine lets the process in.
+   * The state before the engine admits the process to the group.
    *
-   * @param base a random number below {@link #BASES}, so that the views differ from those that a
-   *     former process of the group has counted in the same ring
-   * @param nonce that no former process of this id asked with
+   * @param base a random number below {@link #BASES}, so that the view numbers differ from those of
+   *     a former process of the group in the same ring
+   * @param nonce a request number that no former process with this id has used
    */
   public static RingGroupState initial(GroupProcess self, long base, long nonce) {
     return new RingGroupState(
@@ -93,7 +93,7 @@ public record RingGroupState(
         && RingViews.isOf(told.get().id(), ring.get().id());
   }
 
-  /** The present ring's name, which is known to whoever is in the group. */
+  /** The id of the current ring. It throws if the engine has not reported a ring yet. */
   RingId ringId() {
     return ring.map(Ring::id)
         .orElseThrow(() -> new IllegalStateException(self + " has not received its ring"));
@@ -103,7 +103,7 @@ public record RingGroupState(
     return new Draft(this);
   }
 
-  /** A state in the making; every field that is not set stays as it is. */
+  /** A builder for a changed copy of the state. Fields that are not set keep their values. */
   static final class Draft {
 
     private final RingGroupState from;

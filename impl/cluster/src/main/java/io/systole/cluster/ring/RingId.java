@@ -4,11 +4,11 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
 
 /**
- * Names a ring, which is what the engine calls its nodes as long as none comes or goes.
+ * Identifies a ring: the engine's set of nodes from one membership change to the next.
  *
- * @param sequence 64 bits without a sign; greater on each node than that of the ring before, also
- *     after a restart
- * @param creator the node that formed it, which distinguishes the sides of a partition
+ * @param sequence an unsigned 64-bit number; on each node it is greater than that of the previous
+ *     ring, even after a restart
+ * @param creator the node that formed the ring, which distinguishes the sides of a partition
  */
 public record RingId(long sequence, NodeName creator) {
 

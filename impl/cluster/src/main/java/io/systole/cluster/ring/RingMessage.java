@@ -17,32 +17,32 @@ public sealed interface RingMessage {
   record Claim(RingId ring, QuorumState quorum) implements RingMessage {}
 
   /**
-   * The sender has just come and asks what it missed.
+   * The sender has just joined, and asks for the group's state.
    *
-   * @param nonce different each time
+   * @param nonce a number that differs for each request
    */
   record Hello(RingId ring, long nonce) implements RingMessage {}
 
   /**
-   * The answer: the group's state when the question was delivered.
+   * The answer to a {@code Hello}: the group's state when that request was delivered.
    *
-   * @param to who asked
-   * @param nonce of the question
+   * @param to the process that asked
+   * @param nonce the nonce of the request
    */
   record Status(RingId ring, GroupProcess to, long nonce, Knowledge knowledge)
       implements RingMessage {}
 
-  /** For the group's users. */
+  /** A message with a payload for the group's users. */
   record Said(RingId ring, Element payload) implements RingMessage {}
 
   /**
    * The state that all synchronised processes of the group share.
    *
-   * @param change how many views the ring has seen
-   * @param present the members of the last view: those that were there when the ring began, and
-   *     those whose question was delivered since
-   * @param claims of the quorum, by process
-   * @param agreed what follows from the claims, once there was one
+   * @param change the count of views in this ring
+   * @param present the members of the last view: the processes that were in the group when the ring
+   *     began, and those whose {@code Hello} was delivered since
+   * @param claims the quorum state that each process has reported
+   * @param agreed the strictest combination of the claims; empty until the first claim
    */
   record Knowledge(
       long change,

@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The words of a group as XML in UTF-8. */
+/** Encodes the messages of a group as XML in UTF-8. */
 public final class RingMessageCodec {
 
-  /** More than processes can be in a group. */
+  /** An upper bound for the number of processes in a group. */
   private static final int MAX_MEMBERS = 128;
 
   /** A message from another process is invalid. The text is meant for the administrator. */
@@ -56,7 +56,7 @@ public final class RingMessageCodec {
     return Xml.write(written).getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Reads a word, of which nothing is taken for granted. */
+  /** Parses and validates a message, which is untrusted input. */
   public static RingMessage decode(byte[] bytes) throws MalformedException {
     try {
       return word(Xml.parse(bytes, XmlLimits.MESSAGE));

@@ -15,8 +15,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Plays a group in memory, so that a class archive has what a node on Corosync runs: the node that
- * makes the archive has no Corosync. One process begins, a second joins, and the first is lost.
+ * Simulates a group in memory, so that the JVM's class archive includes the classes that a node
+ * with Corosync uses. The node that builds the archive has no Corosync. One process begins, a
+ * second process joins, and the first is lost.
  */
 public final class RingTraining {
   private final TreeMap<GroupProcess, Runner<RingGroupState, RingGroupEvent, RingGroupEffect>>
@@ -25,7 +26,7 @@ public final class RingTraining {
 
   private RingTraining() {}
 
-  /** Plays the group, with long messages if the process {@code packs} any. */
+  /** Runs the simulation. With {@code packs}, it includes messages that are compressed. */
   public static void run(boolean packs) {
     RingTraining group = new RingTraining();
     NodeName first = new NodeName("first");

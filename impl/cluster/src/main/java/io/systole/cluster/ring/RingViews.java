@@ -6,10 +6,10 @@ import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
 import java.util.function.Predicate;
 
-/** The views of a group in a ring. */
+/** Builds and numbers the views of a group in a ring. */
 final class RingViews {
 
-  /** More than the views that a ring can see, and than {@link RingGroupState#base}. */
+  /** The view numbers reserved per ring: more than {@link RingGroupState#base} plus all views. */
   static final long VIEWS_A_RING = 1L << 38;
 
   private static final long RINGS_PER_ERA = Long.MAX_VALUE / VIEWS_A_RING + 1;
@@ -27,7 +27,7 @@ final class RingViews {
     return id.equals(id(ring, id.number() % VIEWS_A_RING));
   }
 
-  /** The view that follows from what is known. */
+  /** Builds the view for a ring, a view count, the members and the quorum state. */
   static View of(Ring ring, long change, Iterable<GroupProcess> members, QuorumState quorum) {
     ImmutableSortedSet.Builder<NodeName> nodes = ImmutableSortedSet.naturalOrder();
     for (GroupProcess member : members) {
@@ -35,13 +35,13 @@ final class RingViews {
         nodes.add(member.node());
       }
     }
-    // An arbiter's votes can make fewer nodes quorate than their number would.
+    // With an arbiter's votes, fewer nodes can be quorate than the quorum number requires.
     int needed =
         quorum.quorate() ? Math.min(quorum.quorum(), ring.nodes().size()) : quorum.quorum();
     return new View(id(ring.id(), change), ring.nodes(), nodes.build(), needed, quorum.quorate());
   }
 
-  /** The view in which those are gone that went and came back; it comes before {@code view}. */
+  /** The extra view before {@code view}, which lacks the nodes that left and returned. */
   static View without(View view, ImmutableSortedSet<NodeName> gone, NodeName self) {
     Predicate<NodeName> stayed = node -> !gone.contains(node);
     ImmutableSortedSet<NodeName> nodes = kept(view.nodes(), stayed);

@@ -32,7 +32,7 @@ final class SyncedMember {
 
   private SyncedMember() {}
 
-  /** Something happened, in the order that is the same everywhere. */
+  /** Handles an event that all processes receive in the same order. */
   static Step<RingGroupState, RingGroupEffect> handle(
       RingGroupState state, Knowledge knowledge, RingGroupEvent event) {
     return switch (event) {
@@ -44,7 +44,7 @@ final class SyncedMember {
     };
   }
 
-  /** Sends this node's quorum state to the others, unless they have it. */
+  /** Sends this node's quorum state to the group, unless it was already sent in this ring. */
   static Step<RingGroupState, RingGroupEffect> claim(RingGroupState state) {
     Optional<QuorumState> news =
         state
@@ -59,7 +59,7 @@ final class SyncedMember {
         state.draft().claimed(news).build(), new Multicast(new Claim(state.ringId(), news.get())));
   }
 
-  /** Begins to take part in a ring of which nobody knows more than this process. */
+  /** Enters a new ring, in which all processes start the shared state afresh. */
   static Step<RingGroupState, RingGroupEffect> enter(RingGroupState state, Ring ring) {
     return claim(
         state
@@ -71,7 +71,7 @@ final class SyncedMember {
             .build());
   }
 
-  /** Begins to take part with what another process knew when this one asked. */
+  /** Installs the state received from another process, and replays the buffered events. */
   static Step<RingGroupState, RingGroupEffect> install(
       RingGroupState state, Knowledge knowledge, ImmutableList<RingGroupEvent> since) {
     RingGroupState settled = state.draft().settled(knowledge).down(ImmutableSortedSet.of()).build();
@@ -117,7 +117,7 @@ final class SyncedMember {
   private static Step<RingGroupState, RingGroupEffect> ringChanged(
       RingGroupState state, Knowledge knowledge, Ring ring) {
     if (state.ring().isEmpty()) {
-      // The ring that this process found: what it knows is of that one.
+      // This is the first report of the existing ring, so the known state remains valid.
       return claim(state.draft().ring(ring).settled(knowledge).build());
     }
     if (ring.equals(state.ring().get())) {
@@ -159,8 +159,7 @@ final class SyncedMember {
     if (sender.equals(state.self())) {
       return Step.refuse(state, RingGroupRefusal.NOT_FOR_US);
     }
-    // A process that asks again has missed the messages since its last question, so it counts as
-    // having left.
+    // A process that asks again has missed messages, so it first counts as having left.
     Step<RingGroupState, RingGroupEffect> gone = present(state, knowledge, sender, false);
     Step<RingGroupState, RingGroupEffect> back =
         present(gone.state(), known(gone.state()), sender, true);

@@ -1,6 +1,6 @@
 /**
- * Views of a process group on top of an engine that orders messages among processes and reports
- * nodes, processes and quorum separately: a pure core.
+ * A pure core that computes the views of a process group. It runs on an engine that orders messages
+ * among processes and reports nodes, processes and quorum separately.
  */
 @NullMarked
 package io.systole.cluster.ring;

@@ -14,13 +14,13 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The answers of one call. It writes them as fast as the client reads, and charges them to the
- * connection until then. Apart from {@link Responses} it is for the thread of the port.
+ * Writes the answers of one call as fast as the client reads, and charges unread answers to the
+ * connection's memory budget. Only the port's thread may use it, except through {@link Responses}.
  */
 final class CallAnswers implements Responses {
   private static final int WINDOW_BYTES = 4 * MessagePart.BYTES;
 
-  /** The charge for an element of a list that is not encoded yet. Its value is the store's. */
+  /** The charge for a list element that is not encoded yet. Its data is shared with the store. */
   private static final int ELEMENT_BYTES = 64;
 
   private static final int MAX_LIST_CHARGE = 16 << 20;
@@ -39,7 +39,7 @@ final class CallAnswers implements Responses {
   private boolean writing;
   private boolean closed;
 
-  /** A protocol. */
+  /** The wire protocol of a call: gRPC or JSON. */
   interface Encoding {
     byte[] encode(MessagePart part);
 
@@ -99,7 +99,7 @@ final class CallAnswers implements Responses {
     later(() -> hold(bytes));
   }
 
-  /** Like {@link #charge}, at once. */
+  /** Like {@link #charge}, but takes effect at once. */
   void hold(long bytes) {
     if (!closed) {
       charged += bytes;
@@ -107,7 +107,7 @@ final class CallAnswers implements Responses {
     }
   }
 
-  /** The call is over. Bytes that are still being written stay charged until they have left. */
+  /** Ends the call. Bytes that are still being written stay charged until they are sent. */
   void close() {
     if (!closed) {
       hold(-charged);

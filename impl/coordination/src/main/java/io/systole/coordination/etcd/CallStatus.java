@@ -4,7 +4,7 @@ import com.google.common.base.Throwables;
 import io.systole.coordination.StoreCalls;
 import io.systole.coordination.store.StoreError;
 
-/** The end of a call, with a code of gRPC. Clients compare the texts letter by letter. */
+/** The final status of a call, with a gRPC code. Clients compare the texts exactly. */
 record CallStatus(int code, String text) {
   static final CallStatus OK = new CallStatus(0, "");
   static final CallStatus NO_LEADER = new CallStatus(14, "etcdserver: no leader");
@@ -21,7 +21,7 @@ record CallStatus(int code, String text) {
         : of(StoreCalls.error(failure));
   }
 
-  /** Fails a future with this status. */
+  /** Returns an exception that carries this status, for failing a future. */
   RuntimeException failure() {
     return new Failure(this);
   }

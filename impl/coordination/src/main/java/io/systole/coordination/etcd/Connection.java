@@ -12,15 +12,15 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** The account of one client's connection in {@link Connections}. For the thread of the port. */
+/** Tracks one connection's memory and timeouts for {@link Connections}, on the port's thread. */
 final class Connection {
   private final Connections all;
   private final Channel channel;
 
-  /** Since when the port waits for this client, by the reason, the oldest first. */
+  /** For each reason to wait for this client, the time at which the wait began; oldest first. */
   private final LinkedHashMap<Object, Long> waits = new LinkedHashMap<>();
 
-  /** It is read after the handshake, when the first bytes of a request have arrived. */
+  /** The name in the client's certificate. It is read lazily, after the TLS handshake. */
   private final Supplier<Optional<String>> certifiedName =
       Suppliers.memoize(this::readCertifiedName);
 
@@ -36,7 +36,7 @@ final class Connection {
     await(this);
   }
 
-  /** The client has proved to be this user. It is the empty name on a port without logins. */
+  /** Records the authenticated user. On a port without logins, the name is empty. */
   void admit(String name) {
     if (user.isEmpty()) {
       long bytes = held;
@@ -62,7 +62,7 @@ final class Connection {
     }
   }
 
-  /** Takes bytes from the budget, or returns them. This may close any connection, also this one. */
+  /** Charges bytes to the budget, or refunds them. This may close any connection, even this one. */
   void charge(long bytes) {
     if (!closed && bytes != 0) {
       held += bytes;
@@ -70,7 +70,7 @@ final class Connection {
     }
   }
 
-  /** Starts a time limit, unless it runs already. */
+  /** Starts the timeout for one reason to wait for the client, unless it already runs. */
   void await(Object reason) {
     waits.putIfAbsent(reason, System.nanoTime());
   }
@@ -79,7 +79,7 @@ final class Connection {
     waits.remove(reason);
   }
 
-  /** Closes the socket at once. TLS and HTTP/2 would wait for the client to read their farewell. */
+  /** Closes the socket at once. An orderly close of TLS or HTTP/2 would wait for the client. */
   void close() {
     if (!closed) {
       closed = true;

@@ -13,9 +13,9 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Keeps all connections within the {@link PortLimits}. A newcomer is never refused, because whoever
- * fills the port would then silence it. Instead a connection of those who take most is closed. For
- * the thread of the port.
+ * Keeps all connections within the {@link PortLimits}. A new connection is never refused, because a
+ * client that fills the port would then lock all others out. Instead, a connection of the heaviest
+ * user is closed. Only the port's thread may use this class.
  */
 final class Connections {
   /** How often {@link #sweep} is to be called. */
@@ -23,7 +23,7 @@ final class Connections {
 
   private static final Logger LOG = Logger.getLogger(Connections.class.getName());
 
-  /** The time limit for the holders of large amounts while an answer waits for room. */
+  /** The shorter timeout for connections that hold much memory while an answer waits for it. */
   private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
 
   private static final Duration LOG_PAUSE = Duration.ofMinutes(1);
@@ -62,7 +62,7 @@ final class Connections {
     return connection;
   }
 
-  /** Closes the connections whose time is over, and lets waiting answers go on. */
+  /** Closes the connections that have timed out, and resumes waiting answers. */
   void sweep() {
     long now = System.nanoTime();
     for (Connection one : List.copyOf(open)) {
@@ -73,21 +73,21 @@ final class Connections {
       }
     }
     wake();
-    // Open calls alone may fill half of the budget. They must not stop large answers for good.
+    // Always resume one answer: open calls alone may fill half the budget, and block it forever.
     if (!waiting.isEmpty()) {
       waiting.removeLast().run();
     }
   }
 
   /**
-   * Whether a large answer may be encoded now. It may wait instead, so that a change for many
-   * watchers does not overrun the budget.
+   * Whether a large answer may be encoded now. Otherwise the answer waits, so that a change for
+   * many watchers does not overrun the budget.
    */
   boolean hasRoom() {
     return bytes < limits.bytes() / 2;
   }
 
-  /** Runs {@code turn} when it may encode one large part. The latest comes first. */
+  /** Runs {@code turn} when it may encode one large part. The newest waiter runs first. */
   void queue(Runnable turn) {
     waiting.add(turn);
   }
@@ -96,7 +96,7 @@ final class Connections {
     waiting.remove(turn);
   }
 
-  /** Gives the room that has become free to waiting answers. */
+  /** Resumes waiting answers while the budget has room. */
   void wake() {
     if (!waking) {
       waking = true;
@@ -143,7 +143,7 @@ final class Connections {
         Comparator.comparingLong(own -> own.stream().mapToLong(measure).sum()));
   }
 
-  /** A client that works holds its bytes only for moments. */
+  /** Weighs held bytes by the stall time, because a healthy client holds its bytes only briefly. */
   private static Connection costliest(List<Connection> candidates) {
     long now = System.nanoTime();
     return Collections.max(

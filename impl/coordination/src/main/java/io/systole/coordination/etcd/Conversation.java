@@ -3,13 +3,13 @@ package io.systole.coordination.etcd;
 import com.google.protobuf.Message;
 import io.systole.coordination.store.StoreException;
 
-/** One call. For the thread of the server. */
+/** Handles the requests of one call. Only the server's thread may use it. */
 interface Conversation {
   void request(Message request) throws StoreException;
 
-  /** The client of a method with many requests sends no more. */
+  /** The client has sent the last request of a streaming call. */
   default void lastRequest() {}
 
-  /** The call is over, also after its regular end. */
+  /** Releases the call's resources. It is also called after a regular end. */
   default void cancel() {}
 }

@@ -26,7 +26,7 @@ import io.systole.coordination.wire.EtcdWire.UnlockRequest;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The services Lock and Election, for clients that leave the waiting to the server. */
+/** etcd's services Lock and Election, in which the server waits on behalf of the client. */
 record Elections(WatchHub hub) {
   private static final String ELECTION = "v3electionpb.Election/";
   private static final CallStatus NOT_LEADER = new CallStatus(2, "election: not leader");
@@ -138,7 +138,7 @@ record Elections(WatchHub hub) {
         });
   }
 
-  /** Reports each new leader and each new value. A slow client receives the latest. */
+  /** Reports each new leader and each new value. A slow client receives only the latest state. */
   private static final class Observer implements Conversation {
     private final StoreCalls calls;
     private final WatchHub hub;

@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** The table of methods, and the admission of calls. */
+/** Maps request paths to the methods of etcd's interface, and authenticates calls. */
 public final class EtcdApi {
   /**
    * The version of etcd whose behaviour clients may expect. From 3.5.13 on Kubernetes relies on the
@@ -49,17 +49,17 @@ public final class EtcdApi {
   private final Map<String, EtcdMethod> byPath = new HashMap<>();
 
   /**
-   * Facts of the configuration that clients can ask for.
+   * The configuration values that clients can ask for.
    *
-   * @param urls at which clients reach the present nodes, by name
-   * @param maxBytes the limit of the store
+   * @param urls the client URL of each node that is present, by node name
+   * @param maxBytes the size limit of the store
    */
   public record Site(Supplier<ImmutableMap<String, String>> urls, long maxBytes) {}
 
   /**
-   * Serves a store.
+   * Creates the interface for a store.
    *
-   * @param loop the thread of the server
+   * @param loop the executor of the server's thread
    */
   public EtcdApi(StoreCalls unrestricted, Executor loop, Site site, Optional<Logins> logins) {
     this.unrestricted = unrestricted;
@@ -91,7 +91,7 @@ public final class EtcdApi {
     return probes;
   }
 
-  /** Admits a client that needs no token. For the thread of the port. */
+  /** Authenticates a client that needs no token. Call it on the port's thread. */
   void greet(Connection connection) {
     logins
         .map(users -> users.byCertificate(connection.caller("", false)))
@@ -99,7 +99,7 @@ public final class EtcdApi {
         .ifPresent(connection::admit);
   }
 
-  /** Begins a call, before its request is read. For the thread of the port. */
+  /** Begins a call, before its request is read. Call it on the port's thread. */
   OpenCall open(EtcdMethod method, Caller caller, Connection connection, CallAnswers out)
       throws StoreException {
     StoreCalls all =

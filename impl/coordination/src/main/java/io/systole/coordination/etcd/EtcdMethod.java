@@ -10,11 +10,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
 /**
- * A method of the interface.
+ * A method of etcd's interface.
  *
- * @param grpc its path for gRPC, after the slash
- * @param json its paths in the gateway, after {@code /v3/}
- * @param request an empty request
+ * @param grpc the method's gRPC path, without the leading slash
+ * @param json the method's paths in the JSON gateway, after {@code /v3/}
+ * @param request an empty request, which serves as the prototype for parsing
  */
 record EtcdMethod(
     String grpc,
@@ -34,7 +34,6 @@ record EtcdMethod(
     DIALOGUE
   }
 
-  /** Answers one request. */
   @FunctionalInterface
   interface Handler<Q> {
     CompletableFuture<? extends Message> answer(StoreCalls calls, Q request) throws StoreException;
@@ -68,7 +67,7 @@ record EtcdMethod(
     return new EtcdMethod(grpc, ImmutableList.of(), shape, request, open);
   }
 
-  /** The same method with these paths in the gateway. */
+  /** Returns a copy of this method with the given paths in the JSON gateway. */
   EtcdMethod at(String... paths) {
     return new EtcdMethod(grpc, ImmutableList.copyOf(paths), shape, request, open);
   }
@@ -81,12 +80,12 @@ record EtcdMethod(
     return shape == Shape.ANSWERS || shape == Shape.DIALOGUE;
   }
 
-  /** Clients ask these before they log in. */
+  /** Whether the method needs no login, because clients call it before they log in. */
   boolean isPublic() {
     return grpc.endsWith("Auth/Authenticate") || grpc.endsWith("Cluster/MemberList");
   }
 
-  /** The limit of one request, as protobuf. */
+  /** The size limit of one request in its protobuf encoding. */
   int maxBytes() {
     return isPublic() ? PortLimits.PUBLIC_REQUEST_BYTES : TransactionCheck.MAX_BYTES;
   }

@@ -40,7 +40,7 @@ public final class EtcdServer implements AutoCloseable {
   private static final int MAX_STREAMS = 1024;
   private static final int WINDOW_BYTES = 1 << 20;
 
-  /** Per connection and second. A client resets a stream for each call that it gives up. */
+  /** The stream resets allowed per connection and second. Each cancelled call causes a reset. */
   private static final int MAX_RESETS = 10_000;
 
   private static final String HTTP_2 = "PRI ";
@@ -59,8 +59,8 @@ public final class EtcdServer implements AutoCloseable {
   }
 
   /**
-   * Opens the port. With {@code tls} each client needs a certificate; it is asked for each
-   * connection.
+   * Opens the port. With {@code tls}, each client needs a certificate, and the supplier is called
+   * for each connection.
    */
   public static EtcdServer listen(
       InetSocketAddress address, EtcdApi api, Optional<Supplier<SSLContext>> tls)
@@ -108,7 +108,7 @@ public final class EtcdServer implements AutoCloseable {
     SSLEngine engine = context.createSSLEngine();
     engine.setUseClientMode(false);
     engine.setNeedClientAuth(true);
-    // Clients of gRPC offer nothing but h2.
+    // Prefer HTTP/1.1. gRPC clients offer only h2, so they still get h2.
     engine.setHandshakeApplicationProtocolSelector((_, offered) ->
         Stream.of("http/1.1", "h2").filter(offered::contains).findFirst().orElse(""));
     return engine;
@@ -165,8 +165,8 @@ public final class EtcdServer implements AutoCloseable {
   }
 
   /**
-   * Lets answers share a flush. Unlike its parent it does not flush when the buffer fills up. That
-   * can happen between the two writes of a frame, and the flush would put other frames there.
+   * Lets answers share a flush. Unlike its superclass, it does not flush when the buffer fills up.
+   * Such a flush could come between the two writes of a frame, and put other frames between them.
    */
   private static final class SharedFlushes extends FlushConsolidationHandler {
     SharedFlushes() {
@@ -179,7 +179,7 @@ public final class EtcdServer implements AutoCloseable {
     }
   }
 
-  /** Reads no more from a client that does not read. Even a ping or a refusal has an answer. */
+  /** Stops reading from a client that does not read, as even a ping or refusal causes output. */
   private static final class Backlog extends ChannelInboundHandlerAdapter {
     private final Connection connection;
     private long charged;

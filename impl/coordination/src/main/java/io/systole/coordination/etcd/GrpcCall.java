@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
 /**
- * One stream of HTTP/2 as a call of gRPC. A message has a flag for compression and its length
- * before it.
+ * Handles one HTTP/2 stream as a gRPC call. Each message is preceded by a compression flag and its
+ * length.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
 final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
@@ -149,7 +149,7 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
     }
   }
 
-  /** The only request of a call counts when the client has ended its side. */
+  /** Parses the received requests. A single-request call waits until the client ends its side. */
   private void read(OpenCall open) throws StoreException, IOException {
     boolean many = open.method().takesManyRequests();
     while (received.size() >= HEAD) {
@@ -183,7 +183,7 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
     }
   }
 
-  /** Unknown fields would travel to replicas that may know them. */
+  /** Drops unknown fields, which would otherwise reach replicas that may interpret them. */
   private static Message parse(EtcdMethod method, ByteString bytes) throws IOException {
     return DiscardUnknownFieldsParser.wrap(method.request().getParserForType()).parseFrom(bytes);
   }

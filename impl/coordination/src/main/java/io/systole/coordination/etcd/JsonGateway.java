@@ -23,8 +23,8 @@ import io.systole.coordination.store.StoreException;
 import java.util.Optional;
 
 /**
- * One connection of HTTP/1.1. Its requests come one after the other's answer. The head of a request
- * decides whether its body is kept.
+ * Serves one HTTP/1.1 connection of the JSON gateway. A client must wait for each answer before its
+ * next request. The head of a request decides whether its body is kept.
  */
 final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
   private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
@@ -50,7 +50,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     this.body = new RequestBuffer(connection);
   }
 
-  /** The handler before the decoder. The time of a request begins with its first byte. */
+  /** The handler before the HTTP decoder. It starts a request's timeout at its first byte. */
   ChannelHandler clock() {
     return new ChannelInboundHandlerAdapter() {
       @Override
@@ -147,12 +147,12 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  /** Base64 and the names of the fields make JSON longer. */
+  /** The size limit of a body. It is doubled because Base64 and field names make JSON longer. */
   private static int limit(OpenCall call) {
     return 2 * call.method().maxBytes();
   }
 
-  /** The rest of the body is read and dropped, so that the client receives the answer. */
+  /** Answers with an error. The remaining body is read and dropped, so that the answer arrives. */
   private void refuse(StoreError error) {
     reading = Optional.empty();
     body.clear();

@@ -20,8 +20,8 @@ import io.netty.handler.codec.http.LastHttpContent;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The answer of the gateway: one object, or for a stream one line per object. For the thread of the
- * port.
+ * Writes an answer of the JSON gateway: one object, or for a stream one line per object. Only the
+ * port's thread may use it.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
 final class JsonResponses implements CallAnswers.Encoding {
@@ -30,7 +30,7 @@ final class JsonResponses implements CallAnswers.Encoding {
   private static final JsonFormat.Printer PRINTER =
       JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
-  /** By the code of gRPC. All others are 400. */
+  /** The HTTP status for each gRPC code. All other codes map to 400. */
   private static final ImmutableMap<Integer, Integer> STATUS =
       ImmutableMap.of(2, 500, 5, 404, 7, 403, 8, 429, 12, 404, 14, 503, 16, 401);
 
@@ -45,7 +45,7 @@ final class JsonResponses implements CallAnswers.Encoding {
     this.stream = stream;
   }
 
-  /** Each part is an object. The parts of a list lose their braces, and all but one its name. */
+  /** Splices the parts into one JSON object, without repeating the braces or the list's name. */
   @Override
   public byte[] encode(MessagePart part) {
     String json = json(part.content());

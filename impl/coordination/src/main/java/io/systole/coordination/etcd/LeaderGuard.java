@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Ends the calls with the header {@code hasleader} while this replica does not serve. Their clients
- * then turn to another node. For the thread of the server.
+ * Ends the calls that have the header {@code hasleader} while this replica does not serve. Their
+ * clients then turn to another node. Only the server's thread may use this class.
  */
 final class LeaderGuard {
-  /** Without quorum the other nodes may go on, and this node's watchers would fall behind. */
+  /** The grace time without quorum: other nodes may go on, and local watchers would fall behind. */
   private static final Duration WITHOUT_QUORUM = Duration.ofSeconds(3);
 
-  /** It covers the fencing of the other node of two. Kubernetes lists all again after an end. */
+  /** The grace time with quorum. It covers a two-node fencing, to spare Kubernetes a relist. */
   private static final Duration WITH_QUORUM = Duration.ofSeconds(25);
 
   private final StoreServer server;

@@ -28,9 +28,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Users, their certificates and their tokens. A token is signed with the user's account, so it
- * counts on every node that has the same account, and ends when the password changes. Safe for any
- * thread.
+ * Authenticates users by password, certificate or token. A token is signed with the secret of the
+ * user's account, so it is valid on every node that has this account, until the password changes.
+ * This class is thread-safe.
  */
 public final class Logins {
   private static final Duration TOKEN_LIFE = Duration.ofMinutes(30);
@@ -44,33 +44,33 @@ public final class Logins {
   private final InstantSource clock;
   private final LoadingCache<String, Optional<HashFunction>> signers;
 
-  /** The last right password of each user, under a key that only this object has. */
+  /** A hash of each user's last correct password, under a key that only this object has. */
   private final Map<String, HashCode> accepted = new ConcurrentHashMap<>();
 
   private final HashFunction disguise =
       Hashing.hmacSha256(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
 
-  /** One thread, since a password is slow to check by design. */
+  /** Checks passwords on one thread, because the check is slow by design. */
   private final Worker checker = new Worker("logins", MAX_WAITING);
 
-  /** A client that repeats its login does not wait behind those who guess. */
+  /** Checks passwords that were correct before, so they do not wait behind password guessing. */
   private final Worker rechecker = new Worker("repeated-logins", MAX_WAITING_AGAIN);
 
-  /** The passwords. */
+  /** The source of the users' passwords. */
   public interface Accounts {
-    /** Whether a user has a password. It may block. */
+    /** Whether {@code password} is the user's password. The call may block. */
     boolean admits(String user, String password);
 
-    /** A text that only the nodes know. It changes with the user's password. */
+    /** The user's signing secret, which only the nodes know. It changes with the password. */
     Optional<String> secret(String user);
   }
 
   /**
    * The rights of a user.
    *
-   * @param prefix of the keys that it may use
-   * @param byCertificate whether it logs in by certificate, and not by password
-   * @param timedLeases whether its leases outlast the fencing of their node
+   * @param prefix the prefix of the keys that the user may use
+   * @param byCertificate whether the user logs in by certificate, and not by password
+   * @param timedLeases whether the user's leases outlast the fencing of their node
    */
   public record User(String prefix, boolean byCertificate, boolean timedLeases) {}
 
@@ -95,7 +95,7 @@ public final class Logins {
     return worker.run(() -> admit(request, password));
   }
 
-  /** The user of a call. A token comes before the certificate. */
+  /** The user of a call. A token takes precedence over the certificate. */
   String user(Caller caller) throws StoreException {
     return caller.token().isEmpty()
         ? byCertificate(caller).orElseThrow(() -> new StoreException(StoreError.NO_USER))
@@ -106,7 +106,7 @@ public final class Logins {
     return caller.certifiedName().filter(name -> logsIn(name, true));
   }
 
-  /** The calls with the rights of a user. One with all keys also has all leases. */
+  /** Restricts the calls to a user's rights. A user who may use all keys may use all leases. */
   StoreCalls restrict(StoreCalls calls, String name) {
     User user = Objects.requireNonNull(users.get(name));
     return new StoreCalls(
@@ -129,7 +129,7 @@ public final class Logins {
         .orElseThrow(() -> new StoreException(StoreError.WRONG_PASSWORD));
   }
 
-  /** The clock of the node that has issued the token may be ahead. */
+  /** The user of a valid token. The issuing node's clock may be ahead of this node's clock. */
   private Optional<String> byToken(String token) {
     List<String> parts = Splitter.on('.').splitToList(token);
     Long issued = parts.size() == 3 ? Longs.tryParse(parts.get(1)) : null;

@@ -30,12 +30,12 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** The methods for monitoring and maintenance jobs. For the thread of the server. */
+/** etcd's methods for monitoring and maintenance. Only the server's thread may use them. */
 final class Maintenance {
   private static final String SERVICE = "etcdserverpb.Maintenance/";
   private static final int MAX_WAITING_HASHES = 8;
 
-  /** The store counts as full when less than this share is free, and no largest request fits. */
+  /** The store is full when less than 1/16 is free and a request of maximum size does not fit. */
   private static final int FREE_SHARE = 16;
 
   private final EtcdApi.Site site;
@@ -95,7 +95,7 @@ final class Maintenance {
     return CompletableFuture.completedFuture(answer.build());
   }
 
-  /** A replica that waits answers too, and gives the reason among the errors. */
+  /** Reports the status. A replica that does not serve lists the reason among the errors. */
   private CompletableFuture<StatusResponse> status(StoreCalls calls) {
     Store store = calls.server().committed();
     StoreCondition condition = calls.server().condition();
@@ -123,7 +123,7 @@ final class Maintenance {
     return CompletableFuture.completedFuture(answer.build());
   }
 
-  /** The alarm follows the store's size. So a client can neither raise nor disarm it. */
+  /** Lists the NOSPACE alarm, which follows the store's size. No client can raise or disarm it. */
   private CompletableFuture<AlarmResponse> alarms(StoreCalls calls, AlarmRequest request)
       throws StoreException {
     StoreError.UNKNOWN_METHOD.when(request.getAction() == AlarmRequest.Action.ACTIVATE);
@@ -149,7 +149,7 @@ final class Maintenance {
             < Math.min(site.maxBytes() / FREE_SHARE, TransactionCheck.MAX_BYTES);
   }
 
-  /** A checksum of this replica's keys at a revision. Replicas that agree have the same. */
+  /** A checksum of this replica's keys at a revision. Replicas with equal keys have equal sums. */
   private CompletableFuture<HashResponse> hash(StoreCalls calls, HashRequest request)
       throws StoreException {
     StoreError.DENIED.when(!calls.prefix().isEmpty());
@@ -181,7 +181,7 @@ final class Maintenance {
         });
   }
 
-  /** The journal is rewritten whenever it has grown, so no free pages are left to return. */
+  /** Does nothing: the journal is rewritten whenever it has grown, so it has no free pages. */
   private static CompletableFuture<HeaderResponse> defragment(StoreCalls calls)
       throws StoreException {
     StoreError.DENIED.when(!calls.prefix().isEmpty());

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A part of an answer. A long list is encoded part by part while the client reads, so that the
- * memory never holds a second copy of the values. The first part has all other fields.
+ * memory never holds a second copy of the values. The first part has all fields except the list.
  *
  * @param content a message of the same type as {@code whole}; merged, the parts give the whole
  */
@@ -42,7 +42,7 @@ record MessagePart(Message whole, Message content, int index, boolean last) {
     };
   }
 
-  /** The number of elements that {@link #split} distributes. */
+  /** The number of list elements that {@link #split} spreads over parts, or 0. */
   static int elements(Message whole) {
     return longList(whole).map(whole::getRepeatedFieldCount).orElse(0);
   }

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** Carries the requests of one call from the thread of the port to that of the server. */
+/** Passes the requests of one call from the port's thread to the server's thread. */
 final class OpenCall {
-  /** Smaller requests are covered by the charge for the call and by the server's mailbox. */
+  /** Smaller requests are not charged: the call's charge and the server's mailbox cover them. */
   private static final int UNCHARGED_BYTES = 1024;
 
   private final EtcdMethod method;
@@ -48,7 +48,7 @@ final class OpenCall {
     loop.execute(() -> conversation().lastRequest());
   }
 
-  /** The call is over, in whatever way. */
+  /** Cancels the conversation when the call has ended, for whatever reason. */
   void cancel() {
     if (method.shape() != EtcdMethod.Shape.PLAIN) {
       loop.execute(() -> conversation.ifPresent(Conversation::cancel));

@@ -3,12 +3,12 @@ package io.systole.coordination.etcd;
 import java.time.Duration;
 
 /**
- * The bounds of the port. A stranger is a client that has not logged in.
+ * The limits of the etcd port. A stranger is a client that has not logged in.
  *
- * @param connections of all clients together
+ * @param connections the most connections of all clients together
  * @param strangers the connections that strangers keep when the port is full, so that a new client
  *     can always log in
- * @param bytes the budget for open calls, unfinished requests and unread answers
+ * @param bytes the memory budget for open calls, unfinished requests and unread answers
  * @param strangerBytes the part of the budget that strangers may take
  * @param patience how long a request may be unfinished, and an answer unread
  */
@@ -20,6 +20,6 @@ record PortLimits(
   /** The largest request of a method that needs no login. */
   static final int PUBLIC_REQUEST_BYTES = 16 << 10;
 
-  /** The charge for each open call. */
+  /** The bytes that each open call is charged to the budget. */
   static final int CALL_BYTES = 2048;
 }

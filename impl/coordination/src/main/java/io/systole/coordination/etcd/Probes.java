@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** The pages of the port that need no login. They show no keys. */
+/** The HTTP pages for health, version and metrics. They need no login, and show no keys. */
 final class Probes {
   private static final String PLAIN = "text/plain; charset=utf-8";
 
@@ -17,10 +17,10 @@ final class Probes {
   private final EtcdApi.Site site;
   private final WatchHub hub;
 
-  /** Probes share one read, so that strangers cannot fill the server's queue. */
+  /** Health checks share one read, so that anonymous clients cannot fill the server's queue. */
   private CompletableFuture<Boolean> read = CompletableFuture.completedFuture(false);
 
-  /** An answer. One that is not good has the status 503. */
+  /** An HTTP answer. Its status is 200 if it is {@code good}, and otherwise 503. */
   record Page(boolean good, String type, String text) {}
 
   Probes(StoreServer server, Executor loop, EtcdApi.Site site, WatchHub hub) {
@@ -30,7 +30,7 @@ final class Probes {
     this.hub = hub;
   }
 
-  /** The page at an address, if there is one. For any thread. */
+  /** The page for a URI, if there is one. Any thread may call this. */
   Optional<CompletableFuture<Page>> page(QueryStringDecoder uri, Connections.Usage usage) {
     return Optional.ofNullable(
         switch (uri.rawPath()) {
@@ -53,7 +53,7 @@ final class Probes {
         "{\"etcdserver\":\"" + EtcdApi.VERSION + "\",\"etcdcluster\":\"3.5.0\"}");
   }
 
-  /** Completes when the server's thread has had a turn. */
+  /** Completes when the server's thread has run a task, which shows that it is alive. */
   private CompletableFuture<Boolean> alive() {
     return CompletableFuture.supplyAsync(() -> true, loop);
   }
@@ -75,7 +75,7 @@ final class Probes {
     return new Page(good, PLAIN, good ? "ok\n" : "[-]linearizable_read failed\n");
   }
 
-  /** The names that begin with etcd have etcd's meaning, so that its alert rules work. */
+  /** Metrics whose names begin with etcd have etcd's meaning, so that etcd's alert rules work. */
   private Page metrics(Connections.Usage usage) {
     StoreCondition condition = server.condition();
     Store store = server.committed();

@@ -25,14 +25,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One client's wait for a lock or for the lead. The queue is the keys below {@code NAME/} in the
- * order of their creation, as for {@code etcdctl lock} and {@code systole lock}. For the thread of
- * the server.
+ * One client's wait for a lock or for the lead in an election. The queue consists of the keys below
+ * {@code NAME/} in the order of their creation, as for {@code etcdctl lock} and {@code systole
+ * lock}. Only the server's thread may use this class.
  */
 final class QueuePlace {
   private static final CallStatus EXPIRED = new CallStatus(2, "mutex: session is expired");
 
-  /** The lease of a client that names none. */
+  /** The lifetime of the lease that is granted to a client that names no lease. */
   private static final long LEASE_SECONDS = 60;
 
   private final StoreCalls calls;
@@ -43,7 +43,7 @@ final class QueuePlace {
   private LeaderKey own = LeaderKey.getDefaultInstance();
   private long writtenAt;
 
-  /** Whether the key is known to be no lock that the client holds from an earlier call. */
+  /** Whether cancelling may delete the key. Not if it may be a lock held from an earlier call. */
   private boolean removable;
 
   private QueuePlace(StoreCalls calls, WatchHub hub, ByteString name) {
@@ -52,7 +52,7 @@ final class QueuePlace {
     this.name = name;
   }
 
-  /** Completes when the client is first. To cancel the result leaves the queue. */
+  /** Joins the queue, and completes when the client is first. Cancelling leaves the queue. */
   static CompletableFuture<CampaignResponse> join(
       StoreCalls calls, WatchHub hub, QueueRequest request) throws StoreException {
     StoreError.DENIED.when(!queue(request.getName()).isBelow(calls.prefix()));
@@ -88,7 +88,7 @@ final class QueuePlace {
         .findFirst();
   }
 
-  /** A repeated call keeps the place of the earlier one. */
+  /** Writes the client's key. A repeated call with the same lease keeps its place in the queue. */
   private CompletableFuture<Boolean> enter(long lease, ByteString value) throws StoreException {
     ByteString key = queue(name).from().concat(ByteString.copyFromUtf8(Long.toHexString(lease)));
     return calls
@@ -117,7 +117,7 @@ final class QueuePlace {
         });
   }
 
-  /** Only the key before its own wakes a waiter. */
+  /** Checks whether the client is first. If not, it watches its own key and the preceding key. */
   private void look() {
     if (turn.isDone()) {
       return;
@@ -145,7 +145,7 @@ final class QueuePlace {
     }
   }
 
-  /** A later call with the same lease has written the key again, and keeps it. */
+  /** Deletes the key of a cancelled wait, unless a later call with the same lease rewrote it. */
   private void leave() {
     stopWatching();
     if (turn.isCancelled() && removable) {

@@ -3,7 +3,7 @@ package io.systole.coordination.etcd;
 import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
 
-/** The bytes of an unfinished request. They count for the budget, and their time is limited. */
+/** The bytes of an unfinished request. They count for the memory budget, and have a timeout. */
 final class RequestBuffer {
   private final Connection connection;
   private ByteString bytes = ByteString.EMPTY;
@@ -12,7 +12,7 @@ final class RequestBuffer {
     this.connection = connection;
   }
 
-  /** Starts the time of a request. Its first byte does so too. */
+  /** Starts the timeout of a request. The request's first byte starts it too. */
   void expect() {
     connection.await(this);
   }
@@ -33,7 +33,7 @@ final class RequestBuffer {
     return bytes.substring(0, length);
   }
 
-  /** Removes a whole request. The time of the next one begins. */
+  /** Removes a complete request, and starts the timeout of the next request if one has begun. */
   ByteString take(int length) {
     ByteString request = peek(length);
     bytes = bytes.substring(length);

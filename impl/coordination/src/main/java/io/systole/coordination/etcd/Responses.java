@@ -3,11 +3,11 @@ package io.systole.coordination.etcd;
 import com.google.protobuf.Message;
 import java.util.concurrent.CompletableFuture;
 
-/** The way back to the client of one call. For any thread; nothing blocks. */
+/** Sends the responses of one call to its client. Any thread may call; no method blocks. */
 interface Responses {
   void send(Message response);
 
-  /** Ends the call after the responses that were sent. Later ones are dropped. */
+  /** Ends the call after the responses that were sent. Later responses are dropped. */
   void end(CallStatus status);
 
   /** Ends the call if a step of it fails. */
@@ -24,11 +24,11 @@ interface Responses {
   boolean hasRoom();
 
   /**
-   * Runs {@code action} once, on the thread of the port, when there is room. It replaces an earlier
-   * one.
+   * Runs {@code action} once on the port's thread when the client has read most of what was sent.
+   * It replaces an earlier action.
    */
   void whenRoom(Runnable action);
 
-  /** Charges memory that the call keeps, or returns it. The end of the call returns all. */
+  /** Charges memory that the call keeps, or refunds it. The end of the call refunds all. */
   void charge(long bytes);
 }

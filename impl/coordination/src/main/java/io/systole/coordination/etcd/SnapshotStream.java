@@ -12,11 +12,11 @@ import java.util.Iterator;
 import java.util.Set;
 
 /**
- * Sends a snapshot as fast as the client reads. The store is a value, so writes go on meanwhile.
- * For the thread of the server.
+ * Sends a snapshot as fast as the client reads. The store is immutable, so writes go on meanwhile.
+ * Only the server's thread may use this class.
  */
 final class SnapshotStream implements Conversation {
-  /** Each stream keeps an old store in memory. */
+  /** The limit of concurrent snapshots, because each keeps an old store in memory. */
   static final int MAX_STREAMS = 4;
 
   private final StoreCalls calls;
@@ -49,7 +49,7 @@ final class SnapshotStream implements Conversation {
     running.remove(this);
   }
 
-  /** For any thread. */
+  /** Sends the next piece, and continues when the client has read. Any thread may call this. */
   private void send(ResponseHeader header, Iterator<ByteString> pieces) {
     out.endOnFailure(
         writer.run(() -> {

@@ -19,8 +19,8 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /**
- * Gives each change to the watchers of its key. The cost of a change does not depend on the number
- * of other watchers. For the thread of the server.
+ * Delivers each change to the watchers of its key. The cost of a change does not depend on the
+ * number of other watchers. Only the server's thread may use this class.
  */
 final class WatchHub {
   private static final Duration PROGRESS = Duration.ofSeconds(5);
@@ -28,7 +28,7 @@ final class WatchHub {
   private final StoreServer server;
   private final Executor loop;
 
-  /** The watchers, by the longest prefix that all their keys have. */
+  /** The watchers, by the longest common prefix of the keys that each watches. */
   private final SetMultimap<ByteString, Watcher> byPrefix = LinkedHashMultimap.create();
 
   private final Multiset<Integer> prefixLengths = TreeMultiset.create();
@@ -43,10 +43,10 @@ final class WatchHub {
     /** Receives the changes of its keys up to the committed revision, the oldest first. */
     void changed(List<KeyEvent> events);
 
-    /** The history lacks changes from this revision on. They may concern its keys. */
+    /** The history lacks changes from revision {@code from} on, which may concern these keys. */
     void missed(long from);
 
-    /** Runs every 5 s, after all changes were given out. */
+    /** Runs every 5 s, after all changes were delivered. */
     default void progress() {}
 
     /** A watcher that runs {@code look} whenever one of the keys may have changed. */
@@ -97,7 +97,7 @@ final class WatchHub {
     }
   }
 
-  /** Runs {@code action} in a later turn of the server, when the client has read. */
+  /** Runs {@code action} on the server's thread, once the client has read most of its answers. */
   void whenRoom(Responses out, Runnable action) {
     out.whenRoom(() -> loop.execute(action));
   }
@@ -106,7 +106,7 @@ final class WatchHub {
     return byPrefix.size();
   }
 
-  /** Gives out all committed changes, and returns the store that has them. */
+  /** Delivers all new committed changes to the watchers, and returns the committed store. */
   Store advance() {
     Store store = server.committed();
     long from = revision + 1;

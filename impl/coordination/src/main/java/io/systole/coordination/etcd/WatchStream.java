@@ -21,17 +21,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * The watches of one call. A watch that is up to date gets its changes from the {@link WatchHub}.
- * One that lags reads them from the store's history, as fast as the client reads.
+ * The watches of one call. A watch that is up to date gets its changes from the {@link WatchHub}. A
+ * lagging watch reads them from the store's history, as fast as the client reads.
  */
 final class WatchStream implements Conversation {
   private static final int MAX_WATCHES = 65_536;
   private static final long NO_WATCH = -1;
 
-  /** The charge for a watch, besides its keys. */
+  /** The bytes charged to the budget for a watch, in addition to the size of its request. */
   private static final int WATCH_BYTES = 512;
 
-  /** A response takes no further revision beyond this size. */
+  /** Once a response has this size, the next revision goes into a new response. */
   private static final int RESPONSE_BYTES = 1 << 20;
 
   private final StoreCalls calls;
@@ -86,7 +86,7 @@ final class WatchStream implements Conversation {
   }
 
   private void create(WatchCreate request, Store store) {
-    // As in etcd, a missing key stands for the least one.
+    // As in etcd, an empty key stands for the smallest key.
     ByteString from =
         request.getKey().isEmpty() ? ByteString.copyFrom(new byte[1]) : request.getKey();
     KeyRange keys = new KeyRange(from, request.getRangeEnd());
@@ -127,8 +127,8 @@ final class WatchStream implements Conversation {
   }
 
   /**
-   * Lets lagging watches go on, in turn. The answer to a progress request promises that every watch
-   * has sent all changes up to its revision, so it waits for them.
+   * Lets the lagging watches catch up, in turn. The answer to a progress request waits for them,
+   * because it promises that every watch has sent all changes up to its revision.
    */
   private void catchUp() {
     Store store = hub.advance();
@@ -139,7 +139,7 @@ final class WatchStream implements Conversation {
       resumeLater();
     } else if (progressWanted && !cancelled) {
       progressWanted = false;
-      // A client would take the revision as the new start of a watch that begins in the future.
+      // Do not answer while a watch starts in the future: the client would move its start back.
       if (watches.values().stream().allMatch(Watch::hasBegun)) {
         out.send(response(NO_WATCH).build());
       }
@@ -161,7 +161,7 @@ final class WatchStream implements Conversation {
     private final WatchCreate request;
     private final KeyRange keys;
 
-    /** No change before this revision is left to send. */
+    /** The first revision whose changes may still have to be sent. */
     private long next;
 
     private boolean idle = true;
@@ -219,7 +219,7 @@ final class WatchStream implements Conversation {
       }
     }
 
-    /** Ends the watch, because of a compaction if that revision is not 0. */
+    /** Ends the watch. A nonzero {@code compacted} is the revision of the causing compaction. */
     void end(long compacted) {
       watches.remove(id);
       lagging.remove(this);

@@ -8,11 +8,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** A thread for work that would hold up the server. It exists while it has tasks. */
+/** A thread for work that would block the server's thread. It exists only while it has tasks. */
 final class Worker {
   private final Executor thread;
 
-  /** A computation that may refuse. */
+  /** A computation that may fail with an error of the store. */
   @FunctionalInterface
   interface Task<T> {
     T run() throws StoreException;
@@ -22,7 +22,7 @@ final class Worker {
     this.thread = Threads.occasional(name, maxWaiting);
   }
 
-  /** The result fails as busy if too many tasks wait, or if the system has no thread. */
+  /** Runs a task. The future fails as busy if too many tasks wait, or no thread can be started. */
   <T> CompletableFuture<T> run(Task<T> task) {
     try {
       return CompletableFuture.supplyAsync(() -> unchecked(task), thread);
@@ -31,7 +31,7 @@ final class Worker {
     }
   }
 
-  /** Runs a task on this thread, within a stage of a future. */
+  /** Runs a task on this thread, and wraps its checked exception for use in a future's stage. */
   static <T> T unchecked(Task<T> task) {
     try {
       return task.run();

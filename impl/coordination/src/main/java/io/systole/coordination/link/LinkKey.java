@@ -17,8 +17,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * The key of one process, with a certificate that only carries it. Peers trust the fingerprint that
- * the process has announced through the engine, so names, dates and signatures do not count.
+ * The TLS key of one process, with a certificate that only carries the key. Peers trust the
+ * fingerprint announced through the engine, and ignore names, dates and signatures.
  */
 public record LinkKey(KeyPair pair, X509Certificate certificate) {
   private static final char[] IN_MEMORY = new char[0];
@@ -32,7 +32,7 @@ public record LinkKey(KeyPair pair, X509Certificate certificate) {
     return Hashing.sha256().hashBytes(certificate.getPublicKey().getEncoded()).toString();
   }
 
-  /** A context that shows this key, and admits the peers with a trusted fingerprint. */
+  /** A TLS context that presents this key, and admits the peers with a trusted fingerprint. */
   SSLContext context(Predicate<String> trusted) throws IOException, GeneralSecurityException {
     KeyStore own = KeyStore.getInstance("JKS");
     own.load(null, IN_MEMORY);

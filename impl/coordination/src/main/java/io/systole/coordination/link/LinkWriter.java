@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes the messages of one connection in the order of the calls, from whichever threads they
- * come. Those of one pass of the connection's thread share a write.
+ * Writes the messages of one connection in call order; any thread may send. Messages that are
+ * queued before the connection's thread runs share one write.
  */
 final class LinkWriter {
-  /** The limit of the bytes that wait here, and of those that wait for the socket. */
+  /** The limit for the bytes queued here, and separately for the socket's write buffer. */
   static final int MAX_UNSENT_BYTES = 64 << 20;
 
   private final Channel channel;

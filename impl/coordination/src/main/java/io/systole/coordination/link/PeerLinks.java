@@ -45,19 +45,22 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
- * One connection to each other replica. The node with the lower name opens it. A message has its
- * length in 4 bytes and its content; an empty one keeps the connection alive. For any thread.
+ * Keeps one connection to each other replica; the node with the lower name opens it. A message is
+ * its length in 4 bytes and its content. Empty messages are keep-alives. It is thread-safe.
  */
 public final class PeerLinks implements AutoCloseable {
-  /** Further connections without a finished handshake displace the oldest. */
+  /** The limit of unfinished handshakes. A further connection closes the oldest of them. */
   private static final int MAX_HANDSHAKES = 64;
 
   private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(5);
 
-  /** Shorter than the silence after which a replica is left out: the engine may still reach it. */
+  /**
+   * The read timeout. It is shorter than the silence after which a replica is left out of rounds,
+   * because the engine may still reach that replica.
+   */
   private static final Duration SILENCE = Duration.ofMillis(1400);
 
-  /** Between two attempts to connect, and between two empty messages. */
+  /** The time between two attempts to connect, and between two keep-alive messages. */
   private static final Duration INTERVAL = Duration.ofMillis(400);
 
   private static final int MAX_MESSAGE_BYTES = 16 << 20;
@@ -72,7 +75,7 @@ public final class PeerLinks implements AutoCloseable {
       new MultiThreadIoEventLoopGroup(
           1, Thread.ofPlatform().daemon().name("store-links").factory(), NioIoHandler.newFactory());
 
-  // For that thread alone.
+  // Only the connections' thread uses the following fields.
   private final Set<NodeName> dialling = new HashSet<>();
   private final SequencedSet<Channel> handshakes = new LinkedHashSet<>();
   private ImmutableMap<NodeName, LinkAddress> peers = ImmutableMap.of();
@@ -88,7 +91,7 @@ public final class PeerLinks implements AutoCloseable {
         thread.scheduleWithFixedDelay(this::dialAll, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Opens the port, or any free one for 0. Blocks. */
+  /** Opens the port; port 0 selects any free port. The call blocks. */
   public LinkAddress listen(InetSocketAddress address) throws IOException {
     ChannelFuture bound =
         new ServerBootstrap()
@@ -194,7 +197,7 @@ public final class PeerLinks implements AutoCloseable {
     var _ = channel.closeFuture().addListener(_ -> handshakes.remove(channel));
   }
 
-  /** One connection. It counts from the peer's first message, which proves that both ends trust. */
+  /** One connection. It is used after the peer's first message, which proves mutual trust. */
   private final class Link extends SimpleChannelInboundHandler<ByteBuf> {
     private final SSLEngine engine;
     private Optional<NodeName> peer = Optional.empty();
@@ -236,7 +239,7 @@ public final class PeerLinks implements AutoCloseable {
       var _ = context.close();
     }
 
-    /** A resumed session has skipped the check of the key, so it is checked here too. */
+    /** Registers the connection. It checks the key again: a resumed TLS session skips the check. */
     private NodeName register(Channel channel) throws SSLPeerUnverifiedException {
       NodeName node =
           owner(LinkKey.fingerprint(engine.getSession().getPeerCertificates()[0]))

@@ -9,9 +9,10 @@ import io.systole.kernel.Step;
 import java.util.Optional;
 
 /**
- * Decides which members receive the confirmation of a stored record, and when. Where two disks are
- * a quorum, a follower usually needs only its own and the leader's. So it gets the other follower's
- * confirmation with the next tick. Specified in {@code spec/readiness}.
+ * Decides which members receive the confirmation of a stored record, and when. If two replicas are
+ * a quorum, a follower usually needs only its own confirmation and the leader's. So a follower
+ * sends its confirmation to the other followers only at the next tick. Specified in {@code
+ * spec/readiness}.
  */
 public record ConfirmationMachine(NodeName self)
     implements Machine<ConfirmationMachine.State, ConfirmationMachine.Event, StoreEffect> {
@@ -19,11 +20,10 @@ public record ConfirmationMachine(NodeName self)
   /** The last confirmation that the other followers have not received. */
   public record State(Optional<ReplicaMessage> withheld) {
 
-    /** Nothing is withheld. */
     public static final State NONE = new State(Optional.empty());
   }
 
-  /** The inputs. A {@code round} is the replica's present one. */
+  /** The inputs. The {@code round} of an event is the replica's current round. */
   public sealed interface Event {}
 
   /** The record that a message confirms is on the disk. */

@@ -30,17 +30,17 @@ public record Copy(Position position, Store store) {
       results.accept(command, applied);
       next = applied.store();
     }
-    // An entry shows that all members have the term. Spec: StoreNode!Accept.
+    // An entry proves that all members have the term. Spec: StoreNode!Accept.
     return new Copy(
         position.toBuilder().setIndex(record.getEntry().getIndex()).clearFormer().build(), next);
   }
 
-  /** This copy, where the replica may have had a newer one. Spec: {@code Store!PutBack}. */
+  /** This copy, marked as possibly older than one the replica had. Spec: {@code Store!PutBack}. */
   public Copy inDoubt() {
     return new Copy(position.toBuilder().setDoubtful(true).build(), store);
   }
 
-  /** Saves the position alone, and sends nothing. */
+  /** The effect that saves only the position, and sends no message. */
   public StoreEffect.Save savePosition() {
     return save(Checkpoint.newBuilder(), ReplicaMessage.getDefaultInstance());
   }

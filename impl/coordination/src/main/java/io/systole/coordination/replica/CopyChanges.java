@@ -41,7 +41,7 @@ final class CopyChanges {
         : Step.refuse(state, StoreRefusal.NOT_WANTED);
   }
 
-  /** The image does not show which commands it has, so their results are unknown. */
+  /** Installs a fetched image. The results of pending commands are unknown afterwards. */
   static Step<ReplicaState, StoreEffect> image(ReplicaState state, Copy other) {
     if (!wants(state, other.position())) {
       return Step.refuse(state, StoreRefusal.NOT_WANTED);
@@ -76,7 +76,7 @@ final class CopyChanges {
                 Checkpoint.newBuilder().setJump(jump), ReplicaMessage.getDefaultInstance()));
   }
 
-  /** Applies a record, and adds the results of this node's commands to the carried ones. */
+  /** Applies a record, and adds the results of this node's commands to {@code carried}. */
   static ReplicaState applied(NodeName self, ReplicaState state, JournalRecord record) {
     ImmutableMap.Builder<Long, Applied> own = ImmutableMap.builder();
     Copy copy =

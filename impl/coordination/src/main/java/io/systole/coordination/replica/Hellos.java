@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.pcollections.TreePMap;
 
-/** The positions of some replicas, and the conclusions that each of them draws alike. */
+/** The log positions that replicas report in their hellos, and the conclusions from them. */
 public record Hellos(TreePMap<NodeName, Hello> byNode) {
   public static final Hellos NONE = new Hellos(TreePMap.empty());
 
@@ -43,8 +43,8 @@ public record Hellos(TreePMap<NodeName, Hello> byNode) {
   }
 
   /**
-   * The voters of the newest copy. Without any, as many listed nodes count as the engine expects.
-   * Spec: {@code StoreNode!Voters}.
+   * The voters of the newest copy: the nodes that count for a majority. If the copy names none, the
+   * configured nodes count, as many as the engine expects. Spec: {@code StoreNode!Voters}.
    */
   public ImmutableSortedSet<NodeName> voters() {
     if (newest().getVotersCount() > 0) {
@@ -64,7 +64,8 @@ public record Hellos(TreePMap<NodeName, Hello> byNode) {
   }
 
   /**
-   * Whether the newest copy has all that its era has acknowledged. Spec: {@code StoreNode!MayLead}.
+   * Whether the newest copy surely has every acknowledged write of its era, so that these replicas
+   * may begin a term. Spec: {@code StoreNode!MayLead}.
    */
   public boolean mayLead() {
     if (byNode.isEmpty()) {
@@ -73,21 +74,22 @@ public record Hellos(TreePMap<NodeName, Hello> byNode) {
     if (areBlank() && nodes().containsAll(voters())) {
       return true;
     }
-    // A node that went on alone is the holder, even if it has been renamed.
+    // The holder, which may have gone on without a majority, must be present. A node that went on
+    // alone is the holder even after a rename.
     String holder = newest().getAlone() ? source().value() : newest().getHolder();
     return (holder.isEmpty() || intact().containsKey(new NodeName(holder)))
         && (lone().isPresent()
             || (suffice(voters()) && suffice(Positions.nodes(newest().getFormerList()))));
   }
 
-  /** Whether no replica knows of a term, or has lost one. */
+  /** Whether no replica knows of a term, and none has a damaged or outdated journal. */
   public boolean areBlank() {
     return byNode.values().stream()
         .map(Hello::getPosition)
         .allMatch(at -> at.getTerm() == 0 && at.getEra() == 0 && !at.getDoubtful());
   }
 
-  /** Spec: {@code StoreNode!Term}. */
+  /** The number of the next term. Spec: {@code StoreNode!Term}. */
   long term() {
     return 1
         + byNode.values().stream()
@@ -108,14 +110,14 @@ public record Hellos(TreePMap<NodeName, Hello> byNode) {
         .findFirst();
   }
 
-  /** Whether none is of the release 9cb55544, which counts by the nodes of its start. */
+  /** Whether no replica runs release 9cb55544, which counts the nodes known at its start. */
   boolean allKnowVoters() {
     return byNode.values().stream().allMatch(Hello::hasListing);
   }
 
   /**
-   * Half of the voters stands in for all if the other half cannot have gone on without it. Spec:
-   * {@code StoreNode!Suffice}.
+   * Whether enough of the voters are present: a majority, or exactly half if the other half cannot
+   * have gone on alone. Spec: {@code StoreNode!Suffice}.
    */
   private boolean suffice(Set<NodeName> voters) {
     Map<NodeName, Hello> counted = Maps.filterKeys(intact(), voters::contains);

@@ -10,7 +10,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/** The order of copies. */
+/** Compares the log positions of copies of the store. */
 public final class Positions {
   /** The newer copy is the greater one. Spec: {@code StoreNode!AsNew}. */
   public static final Comparator<Position> ORDER =
@@ -25,7 +25,7 @@ public final class Positions {
     return ORDER.compare(one, other) > 0;
   }
 
-  /** Whether both have the same store. Spec: {@code StoreNode!Level}. */
+  /** Whether both positions stand for the same store. Spec: {@code StoreNode!Level}. */
   public static boolean areLevel(Position one, Position other) {
     return ORDER.compare(one, other) == 0;
   }
@@ -43,7 +43,7 @@ public final class Positions {
     return nodes.stream().map(NodeName::value).collect(ImmutableList.toImmutableList());
   }
 
-  /** The position of a replica that has taken another's copy. Spec: {@code StoreNode!CatchUp}. */
+  /** A replica's position after it took another replica's copy. Spec: {@code StoreNode!CatchUp}. */
   static Position taken(Position own, Position other) {
     return other.toBuilder()
         .setPromised(own.getPromised())
@@ -53,9 +53,9 @@ public final class Positions {
   }
 
   /**
-   * Whether the own copy may have acknowledged writes that a newer one lacks. Within an era that
-   * needs a disk that was put back together with its mark, or a node that brings another cluster's
-   * store. Spec: {@code StoreNode!Displaces}.
+   * Whether this replica's copy may have acknowledged writes that the newer copy lacks. Within an
+   * era, that happens only if a disk was restored together with its journal mark, or if a node
+   * brings another cluster's store. Spec: {@code StoreNode!Displaces}.
    */
   static boolean displaces(Position own, Position other) {
     if (own.getEra() != other.getEra()) {

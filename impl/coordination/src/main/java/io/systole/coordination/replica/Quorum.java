@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 
-/** Any {@code needed} of the nodes that are {@code counted}. */
+/** A quorum rule: any {@code needed} of the {@code counted} nodes suffice. */
 public record Quorum(ImmutableSortedSet<NodeName> counted, int needed) {
 
   public static Quorum majority(Set<NodeName> voters) {

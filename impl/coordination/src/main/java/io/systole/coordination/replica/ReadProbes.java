@@ -11,9 +11,9 @@ import java.util.Collections;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 
-/** Finds the index that a read has to wait for. Spec: {@code Store!Read}. */
+/** Finds the log index that a read has to wait for. Spec: {@code Store!Read}. */
 record ReadProbes(NodeName self) {
-  /** A new probe goes to a quorum only. All members take a renewal, and the leader has to reply. */
+  /** Probes a quorum, or all members for a retry or a renewal. A renewal needs the leader too. */
   Step<ReplicaState, StoreEffect> begin(ReplicaState state, ViewRound round, Probe probe) {
     Optional<ViewRound.Reading> repeated =
         round.reading().filter(open -> open.probe().getNumber() == probe.getNumber());

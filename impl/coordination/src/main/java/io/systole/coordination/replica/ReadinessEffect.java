@@ -5,15 +5,15 @@ import java.time.Duration;
 /** The commands of {@link ReadinessMachine} to its shell. */
 public sealed interface ReadinessEffect {
 
-  /** Count the silence of the peers from now on. */
+  /** Restart the peers' silence timers at {@code now}. */
   record ForgiveSilence(Duration now) implements ReadinessEffect {}
 
-  /** Give the replica {@link StoreEvent.LeftOut}. */
+  /** Pass the event {@link StoreEvent.LeftOut} to the replica. */
   record LeaveRound() implements ReadinessEffect {}
 
-  /** Send a heartbeat to all peers; ends in {@code HeartbeatSent}. */
+  /** Send a heartbeat to all peers. The shell reports {@code HeartbeatSent}. */
   record SendHeartbeats() implements ReadinessEffect {}
 
-  /** Call a round if the heartbeats demand one; may end in {@code RoundCalled}. */
+  /** Call a round if the heartbeats require it. The shell then reports {@code RoundCalled}. */
   record ConsiderRound(Duration now) implements ReadinessEffect {}
 }

@@ -5,50 +5,47 @@ import io.systole.kernel.NodeName;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The inputs of {@link ReadinessMachine}. A {@code round} is the replica's present one. */
+/** The inputs of {@link ReadinessMachine}. Each {@code round} is the replica's current round. */
 public sealed interface ReadinessEvent {
 
   /** The copy was read from the disk anew. */
   record CopyReset() implements ReadinessEvent {}
 
-  /** The engine has a new view. */
   record ViewChanged(Duration now) implements ReadinessEvent {}
 
   /** This process runs, perhaps after a pause. */
   record Woke(Duration now, boolean hasPeers, Optional<ViewRound> round)
       implements ReadinessEvent {}
 
-  /** A message does not follow the previous one of its sender. */
+  /** A gap in the sender's sequence numbers shows that a message was lost or reordered. */
   record GapSeen(NodeName sender, Optional<ViewRound> round) implements ReadinessEvent {}
 
-  /** A heartbeat has arrived, with the mark of the latest round that its sender knows. */
+  /** A heartbeat has arrived. {@code mark} identifies the latest round that its sender knows. */
   record HeartbeatArrived(NodeName sender, long mark, Optional<ViewRound> round)
       implements ReadinessEvent {}
 
-  /** A heartbeat of this replica goes out. */
   record HeartbeatSent(boolean ready) implements ReadinessEvent {}
 
-  /** A later round is known, and this replica has begun it or not. */
+  /** A later round has become known. {@code joined} is whether this replica takes part in it. */
   record RoundLearned(boolean joined) implements ReadinessEvent {}
 
-  /** The present round has ended, or one has begun. */
+  /** The current round has ended, or a new round has begun. */
   record RoundChanged() implements ReadinessEvent {}
 
-  /** This replica has called a round. */
   record RoundCalled(Duration now) implements ReadinessEvent {}
 
-  /** A record that leads to this position goes to the disk. */
+  /** The write of a record that leads to this position has begun. */
   record SaveBegun(Position position) implements ReadinessEvent {}
 
-  /** That record and all before it are on the disk. */
+  /** All records up to this position are on the disk. */
   record Saved(Position position) implements ReadinessEvent {}
 
-  /** A saved record has had its consequences, and the replica does not serve. */
+  /** A saved record has been processed, and the replica does not serve. */
   record Idled(Duration now) implements ReadinessEvent {}
 
-  /** A reply to a request for records has come. A complete one was taken, and had all records. */
+  /** A reply to a request for records came. If {@code complete}, no further records are missing. */
   record Supplied(boolean complete, Duration now) implements ReadinessEvent {}
 
-  /** The facts may have changed. The replica is behind if a peer has a newer copy. */
+  /** Readiness is to be checked again. {@code behind} is whether a peer has a newer copy. */
   record Reviewed(Duration now, boolean behind) implements ReadinessEvent {}
 }

@@ -11,10 +11,10 @@ import java.util.Optional;
 
 /**
  * Decides whether a replica is ready for a round, whether its round still works, and when it may
- * call one. A wrong decision costs time, and never safety: {@link StoreReplica} is safe with any
- * rounds. Specified in {@code spec/readiness}.
+ * call a round. A wrong decision costs time, but never safety: {@link StoreReplica} is safe with
+ * any rounds. Specified in {@code spec/readiness}.
  *
- * @param silence after which the peers leave a replica out
+ * @param silence the time after which the peers leave a silent replica out
  */
 public record ReadinessMachine(Duration silence)
     implements Machine<ReadinessState, ReadinessEvent, ReadinessEffect> {
@@ -57,8 +57,8 @@ public record ReadinessMachine(Duration silence)
   }
 
   /**
-   * A leader that has stood still may have been replaced. It leaves the round before it numbers
-   * more entries, since those would make its copy diverge. Spec: {@code ReadinessNode!Woke}.
+   * A leader that was paused may have been replaced. It leaves the round before it numbers more
+   * entries, which would make its copy diverge. Spec: {@code ReadinessNode!Woke}.
    */
   private Step<ReadinessState, ReadinessEffect> woke(
       ReadinessState state, ReadinessEvent.Woke woke) {
@@ -78,8 +78,9 @@ public record ReadinessMachine(Duration silence)
   }
 
   /**
-   * A member sends its hello as soon as it knows a round. If that is lost, the gap in its sequence
-   * may show before this replica knows the round. Spec: {@code ReadinessNode!HeartbeatArrived}.
+   * Whether a member's heartbeat knows the round although its hello is missing. A member sends its
+   * hello as soon as it knows a round, so the hello was lost. The gap in the sequence numbers may
+   * have shown before this replica knew the round. Spec: {@code ReadinessNode!HeartbeatArrived}.
    */
   private static boolean lacksHello(ReadinessEvent.HeartbeatArrived beat) {
     return beat.round()

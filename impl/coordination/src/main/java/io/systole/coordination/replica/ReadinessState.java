@@ -5,15 +5,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The facts from which a replica derives its heartbeat. Times are of a clock that never jumps.
+ * The facts from which a replica derives its heartbeat. Times are from a monotonic clock.
  *
- * @param calledAt when it last called a round in this view
+ * @param calledAt when this replica last called a round in this view
  * @param awakeAt when this process last ran
  */
 public record ReadinessState(
     Standing standing, Progress progress, Optional<Duration> calledAt, Duration awakeAt) {
 
-  /** A replica that has just started. */
   public static final ReadinessState INITIAL =
       new ReadinessState(
           new Standing(false, false, false),
@@ -21,25 +20,25 @@ public record ReadinessState(
           Optional.empty(),
           Duration.ZERO);
 
-  /** A replica that had all records so shortly ago is ready for a round. */
+  /** A replica that had all records within this time counts as ready for a round. */
   private static final Duration NEAR = Duration.ofSeconds(1);
 
   /**
-   * The replica among the others.
+   * The replica's part in the rounds.
    *
    * @param member whether this process was a member of the latest round, so that its copy is nearly
-   *     new
-   * @param broken whether a message of the present round may be lost
-   * @param reportedReady in the last heartbeat
+   *     up to date
+   * @param broken whether a message of the current round may be lost
+   * @param reportedReady whether the last heartbeat reported the replica as ready
    */
   public record Standing(boolean member, boolean broken, boolean reportedReady) {}
 
   /**
-   * The replica's catching up.
+   * The replica's progress in catching up.
    *
-   * @param unsaved the position of the last record, until that is on the disk
-   * @param fetchedAll whether the last reply had all records, until they are on the disk
-   * @param nearAt when all fetched records last were on the disk
+   * @param unsaved the position of the last record, until that record is on the disk
+   * @param fetchedAll whether the last reply had all missing records, until they are on the disk
+   * @param nearAt the last time at which all fetched records were on the disk
    */
   public record Progress(
       Optional<Position> unsaved, boolean fetchedAll, Optional<Duration> nearAt) {}

@@ -14,14 +14,14 @@ import java.util.Set;
 import org.pcollections.TreePMap;
 
 /**
- * All that a replica knows.
+ * The state of a replica.
  *
  * @param inStep whether this process has been in a term
- * @param out the replicas that have lost their memory since they were last in the view
+ * @param out the replicas that have ended or were fenced since they were last in the view
  * @param listing the nodes in the engine's configuration
- * @param view of the engine
- * @param round what has happened in the present round
- * @param carried the results of this node's commands that are in the copy and wait for a term
+ * @param view the engine's current view
+ * @param round the progress of the current round
+ * @param carried the results of this node's commands that are in the copy but not committed yet
  */
 public record ReplicaState(
     Copy copy,
@@ -47,9 +47,9 @@ public record ReplicaState(
   }
 
   /**
-   * A replica counts as out only in a view without it. That view confirms that this one is still in
-   * the group; otherwise the other may have seen it leave, and gone on. Spec: {@code
-   * StoreNode!Hello}.
+   * This replica's hello. It reports a peer as out only in a view without that peer. Such a view
+   * confirms that this replica is still in the group; otherwise the peer may have seen it leave,
+   * and gone on. Spec: {@code StoreNode!Hello}.
    */
   public Hello hello(Round of) {
     return Hello.newBuilder()

@@ -11,16 +11,16 @@ import org.pcollections.TreePMap;
 
 /** The commands of a replica to its shell. */
 public sealed interface StoreEffect {
-  /** The receivers may include this replica. */
+  /** Sends a message. The receivers may include this replica. */
   record Send(ImmutableSet<NodeName> to, ReplicaMessage message) implements StoreEffect {}
 
   /**
    * Writes to the journal, in the order of these effects.
    *
-   * @param record empty if {@code copy} replaces the journal
-   * @param copy what the journal amounts to with this record
-   * @param afterwards goes to the members of its round only when the record is on the disk: they
-   *     count on that. It may be empty
+   * @param record the record to append; empty if {@code copy} replaces the whole journal
+   * @param copy the state after this record
+   * @param afterwards a message for the members of its round, or an empty message. It must be sent
+   *     only when the record is on the disk, because the members rely on that
    */
   record Save(JournalRecord record, Copy copy, ReplicaMessage afterwards)
       implements StoreEffect, Durable {
@@ -29,16 +29,16 @@ public sealed interface StoreEffect {
     }
   }
 
-  /** Keeps a store in a file before the next {@link Save} replaces it, and reports that. */
+  /** Saves a store to a file before the next {@link Save} replaces it, and reports the file. */
   record SetAside(Store store) implements StoreEffect, Durable {}
 
   /**
-   * Every later term of the era has this store. Clients may see it.
+   * Commits the store at this index: every later term of the era has it, and clients may see it.
    *
-   * @param results of this node's commands, by their numbers
+   * @param results the results of this node's commands, by command number
    */
   record Commit(long index, Store store, TreePMap<Long, Applied> results) implements StoreEffect {}
 
-  /** No write after this index was acknowledged before the probe began. */
+  /** A probe's result: every write acknowledged before the probe began has at most this index. */
   record Confirm(long probe, long index) implements StoreEffect {}
 }

@@ -18,37 +18,37 @@ public sealed interface StoreEvent {
   /** The engine has a new view. That ends the round. */
   record ViewChanged(View view) implements StoreEvent {}
 
-  /** A round with this replica begins. No round may begin twice, or after a later one. */
+  /** A round with this replica begins. No round may begin twice, or after a later round. */
   record RoundBegun(Round round) implements StoreEvent {}
 
-  /** The others go on without this replica. */
+  /** The other replicas go on without this replica. */
   record LeftOut() implements StoreEvent {}
 
   record Delivered(NodeName sender, ReplicaMessage message) implements StoreEvent {}
 
-  /** Clients of this node want these commands done. */
+  /** Clients of this node have submitted these commands. */
   record Requested(ImmutableList<StoreCommand> commands) implements StoreEvent {}
 
   /** Clients of this node want to read, or to renew leases. A repeated probe asks all members. */
   record Probed(Probe probe) implements StoreEvent {}
 
-  /** Another node was fenced since its replica has last joined. */
+  /** Another node was fenced after its replica last joined the group. */
   record PeerFenced(NodeName node) implements StoreEvent {}
 
-  /** The engine's configuration has changed. The voters follow it in later terms. */
+  /** The engine's list of nodes has changed. Later terms adapt the voters to the list. */
   record NodesListed(Listing listing) implements StoreEvent {}
 
-  /** Another replica has sent the records that followed this one's position. */
+  /** Another replica has sent the records that follow this replica's position. */
   record RecordsFetched(ImmutableList<JournalRecord> records) implements StoreEvent {}
 
   /** Another replica has sent its whole copy. */
   record ImageFetched(Copy copy) implements StoreEvent {}
 
   /**
-   * An administrator begins an era.
+   * An administrator begins a new era, by accepting this copy or restoring a snapshot.
    *
    * @param consent whether the store waits, and this copy is to serve although it may be old
-   * @param contents replace those of the copy
+   * @param contents the restored store, which replaces the contents of the copy
    */
   record EraBegun(long era, Jump jump, boolean consent, Optional<Store> contents)
       implements StoreEvent {}

@@ -6,8 +6,8 @@ import io.systole.kernel.Refusal;
 public enum StoreRefusal implements Refusal {
   /** The event belongs to another view or round. */
   OTHER_VIEW,
-  /** Something before it was lost, so the round is about to end. */
+  /** The event is out of sequence: an earlier message was lost, so the round is about to end. */
   OUT_OF_TURN,
-  /** The fetched copy is not newer, or the round begins with another one. */
+  /** The fetched copy is not newer, or the current round begins with a different copy. */
   NOT_WANTED
 }

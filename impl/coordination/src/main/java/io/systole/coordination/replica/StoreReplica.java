@@ -24,11 +24,12 @@ import java.util.function.Function;
 import org.pcollections.TreePMap;
 
 /**
- * Keeps the store the same on all nodes. Each round whose members may lead is one term: they report
- * their positions, take the newest copy, and promise the term. Then the first member numbers the
- * commands. An entry counts when a quorum has it on its disks. Any choice of rounds is safe.
+ * The state machine that replicates the store. A round whose members surely have all acknowledged
+ * writes becomes a term: the members report their positions, take the newest copy, and promise the
+ * term. Then the first member numbers the commands. An entry is committed when a quorum has it on
+ * disk. Any choice of rounds is safe.
  *
- * @param maxBytes the limit of the store while this node leads
+ * @param maxBytes the size limit of the store while this node leads
  */
 public record StoreReplica(NodeName self, long maxBytes)
     implements Machine<ReplicaState, StoreEvent, StoreEffect> {
@@ -62,7 +63,7 @@ public record StoreReplica(NodeName self, long maxBytes)
     };
   }
 
-  /** A process that leaves the group while its node stays has ended, and with it its memory. */
+  /** A process that leaves the group while its node stays has ended, and so counts as out. */
   private static Step<ReplicaState, StoreEffect> changeView(ReplicaState state, View view) {
     Set<NodeName> before =
         state
@@ -94,7 +95,7 @@ public record StoreReplica(NodeName self, long maxBytes)
     return switch (message.getKindCase()) {
       case HELLO -> advance(state.with(round.greeted(sender, message.getHello())));
       case PROMISED -> advance(state.with(round.promisedBy(sender)));
-      // The sender has seen the term open.
+      // A follower forwards commands only after it has seen the term open.
       case FORWARD ->
           state.isServing() && round.leader().equals(self)
               ? propose(state, round, message.getForward())

@@ -10,11 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The voters of the term that follows some hellos. A term adds or removes one voter. Until an entry
- * follows that change, a later term needs both the former voters and the new ones.
+ * The voters of the term that follows from the members' hellos. A term adds or removes at most one
+ * voter. Until an entry follows that change, a later term needs enough of both the former and the
+ * new voters.
  *
- * @param voters Spec: {@code StoreNode!NextVoters}
- * @param former empty if no change is under way. Spec: {@code StoreNode!NextFormer}
+ * @param voters the voters of the term. Spec: {@code StoreNode!NextVoters}
+ * @param former the voters before the change; empty if no change is under way. Spec: {@code
+ *     StoreNode!NextFormer}
  */
 public record TermPlan(
     Hellos hellos, ImmutableSortedSet<NodeName> voters, ImmutableSortedSet<NodeName> former) {
@@ -29,7 +31,7 @@ public record TermPlan(
         .orElseGet(() -> new TermPlan(hellos, voters, Positions.nodes(newest.getFormerList())));
   }
 
-  /** The position with the voters and the holder of this term. */
+  /** Sets this term's voters and holder (a node that may go on alone) in a position. */
   public Position appliedTo(Position own) {
     Position.Builder next = own.toBuilder().setHolder(holder());
     if (hellos.allKnowVoters()) {
@@ -61,12 +63,15 @@ public record TermPlan(
         : hellos.lone().map(NodeName::value).orElse(hellos.newest().getHolder());
   }
 
-  /** An absent voter goes first, and one that is present last. That keeps the most in reach. */
+  /**
+   * The voters after one change, if a change is due. To keep the most voters reachable, it first
+   * removes absent voters, then adds new voters, and removes present voters last.
+   */
   private static Optional<ImmutableSortedSet<NodeName>> changed(Hellos hellos) {
     ImmutableSortedSet<NodeName> voters = hellos.voters();
     Set<NodeName> here = hellos.nodes();
     boolean lone = hellos.lone().isPresent();
-    // Half of the voters drops the others, so that it outlasts its own restart.
+    // If only half of the voters is present, it drops the rest, so as to survive its own restart.
     boolean half = here.size() > 1 && !isMajorityOf(voters, hellos) && !lone;
     return Streams.concat(
             Sets.difference(voters, here).stream().filter(node -> half || !isWanted(node, hellos)),
@@ -79,8 +84,8 @@ public record TermPlan(
   }
 
   /**
-   * Whether all replicas list the node. Where the engine's quorum shrinks with the nodes, a replica
-   * that has ended counts as not listed, down to two voters.
+   * Whether all replicas have the node in their configuration. If the engine's quorum shrinks as
+   * nodes are lost, a replica that has ended is unwanted too, down to two voters.
    */
   private static boolean isWanted(NodeName node, Hellos hellos) {
     boolean spare = hellos.voters().size() > 2;

@@ -13,10 +13,10 @@ import org.pcollections.TreePSet;
 /**
  * One round, as a member has seen it so far. The specification calls it a view.
  *
- * @param quorum commits entries and confirms reads, once this member serves
- * @param hellos where each member stood when the round began
+ * @param quorum the quorum that commits entries and confirms reads, once this member serves
+ * @param hellos each member's position when the round began
  * @param stored the index up to which each member has the round's term on its disk
- * @param uncommitted by index
+ * @param uncommitted the commits that still wait for a quorum, by index
  */
 public record ViewRound(
     Call call,
@@ -27,14 +27,14 @@ public record ViewRound(
     TreePMap<NodeName, Long> stored,
     TreePMap<Long, StoreEffect.Commit> uncommitted,
     Optional<Reading> reading) {
-  /** How far this member is. */
+  /** This member's progress in the round. */
   public enum Phase {
     GREETING,
     PROMISED,
     SERVING
   }
 
-  /** The members of a round, and the mark of its messages. */
+  /** The members of a round, and the random mark that identifies its messages. */
   public record Call(long mark, ImmutableSortedSet<NodeName> members) {}
 
   /** The probe that is under way, and the last accepted entry of each member that has replied. */
@@ -72,7 +72,7 @@ public record ViewRound(
     return stored.size() == members().size();
   }
 
-  /** Whether all hellos have arrived, and these members may not lead. */
+  /** Whether all hellos have arrived, and show that these members may not begin a term. */
   boolean isHopeless() {
     return phase == Phase.GREETING && isGreeted() && !hellos.mayLead();
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
 public record Applications(StoreLimits limits) {
   static final Applications NONE = new Applications(StoreLimits.getDefaultInstance());
 
-  /** A longer first part of a key is no folder. */
+  /** If the first segment of a key is longer than this, the key counts as having no folder. */
   private static final int MAX_FOLDER_BYTES = 256;
 
   /** Whether a command has set limits. Until then the rules of journal format 1 apply. */
@@ -41,7 +41,7 @@ public record Applications(StoreLimits limits) {
         .findFirst();
   }
 
-  /** The application that has all keys of a range, if the range shows that. */
+  /** The application that owns all keys of a range; empty if the range may span several. */
   Optional<ByteString> owning(KeyRange range) {
     ByteString first = of(range.from());
     boolean alone =

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * The result of a command. A failed command leaves the store unchanged.
  *
- * @param answer of a transaction
+ * @param answer the response if the command is a transaction, and otherwise an empty response
  */
 public record Applied(Store store, TxnResponse answer, Optional<StoreError> error) {
   private static final long SHORTEST_LEASE_SECONDS = 2;
@@ -55,7 +55,7 @@ public record Applied(Store store, TxnResponse answer, Optional<StoreError> erro
                   store
                       .lease(command.getRevoke(), command.getUser())
                       .orElseThrow(() -> new StoreException(StoreError.NO_LEASE))));
-      // A renewal that came first has given the lease another stamp.
+      // If a renewal came first, the lease has another stamp, and the expiry has no effect.
       case EXPIRE ->
           to(
               store

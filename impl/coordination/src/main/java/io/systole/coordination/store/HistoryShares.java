@@ -9,8 +9,8 @@ import org.pcollections.TreePSet;
 /**
  * The events of the history, by application.
  *
- * @param bySize the same shares, the largest last
- * @param bytes the memory that all events need beside the present keys
+ * @param bySize the shares of {@code byApplication}, sorted by size with the largest last
+ * @param bytes the memory that all events need in addition to the current keys
  */
 public record HistoryShares(
     TreePMap<ByteString, Share> byApplication, TreePSet<Share> bySize, long bytes) {
@@ -54,7 +54,7 @@ public record HistoryShares(
             byApplication.plus(old.application, next), bySize.minus(old).plus(next), bytes + more);
   }
 
-  /** The new value is counted as a present key, or with the event that replaces it. */
+  /** Omits the new value, which is counted as a current key or with the event that replaces it. */
   private static long size(KeyEvent event) {
     return (long) OVERHEAD + event.getKv().getKey().size() + event.getPrevKv().getValue().size();
   }

@@ -9,18 +9,18 @@ import org.pcollections.TreePMap;
 /**
  * The revisions at which the history begins.
  *
- * @param common no key can be read before it
- * @param later for the applications whose history begins after {@code common}
+ * @param common the revision before which no key can be read
+ * @param later the start revisions of the applications whose history begins after {@code common}
  */
 public record HistoryStarts(long common, TreePMap<ByteString, Long> later) {
-  /** With more, the older half becomes the common start. */
+  /** With more separate starts than this, their median becomes the common start. */
   private static final int MAX_LATER = 256;
 
   static HistoryStarts at(long common) {
     return new HistoryStarts(common, TreePMap.empty(KeyRange.ORDER));
   }
 
-  /** The start of the history that all keys have. */
+  /** The oldest revision from which all keys have their history. */
   long latest() {
     return later.values().stream().reduce(common, Math::max);
   }

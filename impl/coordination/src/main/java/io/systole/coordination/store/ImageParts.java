@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * One part of a store's image, and the place at which the next begins. A value: it shares the
- * store, which may change meanwhile. {@link ImageReader} rebuilds an equal store from the parts.
+ * One part of a store's image, and the cursor for the next part. It refers to an immutable store,
+ * so writes may go on meanwhile. {@link ImageReader} rebuilds an equal store from the parts.
  */
 public record ImageParts(ImagePart part, Rest rest) {
   /** A part ends with the item that reaches this size. An item has at most 3 MiB. */
   public static final int PART_BYTES = 1 << 20;
 
-  /** Each item counts this much more, which also bounds the work for one part. */
+  /** The bytes added to the size of each item, which also bounds the work for one part. */
   private static final int ITEM_BYTES = 32;
 
   /**
-   * The items that no part has yet.
+   * The items that are not in any part yet.
    *
-   * @param sentEvents of the first of the revisions
+   * @param sentEvents how many events of the first revision are in earlier parts
    */
   public record Rest(
       Revisions history,
@@ -54,7 +54,7 @@ public record ImageParts(ImagePart part, Rest rest) {
         .from(new Rest(store.history(), store.leases(), store.keys(), store.history().kept(), 0));
   }
 
-  /** All parts. Each is made when it is asked for. */
+  /** All parts of a store's image, each created on demand. */
   public static Iterable<ImagePart> all(Store store) {
     return () ->
         new AbstractIterator<ImagePart>() {
@@ -68,7 +68,7 @@ public record ImageParts(ImagePart part, Rest rest) {
         };
   }
 
-  /** Empty after the last part. */
+  /** The next part, or empty after the last part. */
   public Optional<ImageParts> next() {
     return part.getLast()
         ? Optional.empty()
@@ -76,7 +76,7 @@ public record ImageParts(ImagePart part, Rest rest) {
             new Filling(ImagePart.newBuilder().setNumber(part.getNumber() + 1)).from(rest));
   }
 
-  /** A part while it takes items. */
+  /** Fills one part with items. */
   private static final class Filling {
     private final ImagePart.Builder part;
     private long free = PART_BYTES;

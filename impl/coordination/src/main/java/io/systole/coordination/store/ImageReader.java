@@ -14,21 +14,21 @@ import org.pcollections.ConsPStack;
 import org.pcollections.PStack;
 
 /**
- * Rebuilds a store from the parts of its image. A value.
+ * Rebuilds a store from the parts of its image. It is immutable.
  *
- * @param parts how many it has taken
- * @param open the events of the revision that the next part may continue, the last first
+ * @param parts the number of parts read so far
+ * @param open the events of the revision that the next part may continue, the newest first
  */
 public record ImageReader(Store partial, long parts, PStack<KeyEvent> open, boolean whole) {
   public static final ImageReader START =
       new ImageReader(Store.EMPTY, 0, ConsPStack.empty(), false);
 
-  /** Whether this part is the next one. */
+  /** Whether {@code part} is the next part of the image. */
   public boolean expects(ImagePart part) {
     return !whole && part.getNumber() == parts && part.hasHead() == (parts == 0);
   }
 
-  /** Takes a part that it {@link #expects}. */
+  /** Adds a part, which must satisfy {@link #expects}. */
   public ImageReader plus(ImagePart part) {
     Preconditions.checkArgument(expects(part), "part %s after %s parts", part.getNumber(), parts);
     Store store = part.hasHead() ? begin(part.getHead()) : partial;
@@ -59,7 +59,7 @@ public record ImageReader(Store partial, long parts, PStack<KeyEvent> open, bool
         : new ImageReader(store, parts + 1, events, false);
   }
 
-  /** The store, once the last part is taken. */
+  /** The complete store, once the last part has been added. */
   public Optional<Store> store() {
     return whole ? Optional.of(partial) : Optional.empty();
   }

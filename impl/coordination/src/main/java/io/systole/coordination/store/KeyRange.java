@@ -8,9 +8,9 @@ import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /**
- * Keys from {@code from} to before {@code end}.
+ * The keys from {@code from} up to, but not including, {@code end}.
  *
- * @param end empty for the one key {@code from}; one zero byte for no end
+ * @param end the upper bound; empty for the single key {@code from}, and one zero byte for no bound
  */
 public record KeyRange(ByteString from, ByteString end) {
   static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
@@ -37,7 +37,7 @@ public record KeyRange(ByteString from, ByteString end) {
         : ORDER.compare(from, key) <= 0 && (end.equals(ZERO) || ORDER.compare(key, end) < 0);
   }
 
-  /** Whether all its keys begin with {@code prefix}. */
+  /** Whether all keys of this range begin with {@code prefix}. */
   public boolean isBelow(ByteString prefix) {
     ByteString limit = prefix(prefix).end;
     return from.startsWith(prefix)
@@ -48,7 +48,7 @@ public record KeyRange(ByteString from, ByteString end) {
     return !contains(from);
   }
 
-  /** Whether one of its keys can begin with {@code prefix}. */
+  /** Whether a key of this range can begin with {@code prefix}. */
   boolean meets(ByteString prefix) {
     return from.startsWith(prefix) || contains(prefix);
   }

@@ -10,7 +10,7 @@ import org.pcollections.TreePSet;
 /**
  * The leases of a store.
  *
- * @param byStamp in the order of their last grant or renewal in the log
+ * @param byStamp the leases, sorted by the log index of their last grant or renewal
  * @param attached the keys of each lease that has any
  */
 public record Leases(
@@ -23,7 +23,7 @@ public record Leases(
   static final Leases NONE =
       new Leases(TreePMap.empty(), TreePSet.empty(BY_STAMP), TreePMap.empty());
 
-  /** The leases that a later entry than {@code index} has granted or renewed. */
+  /** The leases that were granted or renewed by a log entry after {@code index}. */
   public TreePSet<LeaseRecord> stampedAfter(long index) {
     return byStamp.tailSet(
         LeaseRecord.newBuilder().setStamp(index).setId(Long.MAX_VALUE).build(), false);
@@ -57,7 +57,7 @@ public record Leases(
         : holding(pair.getLease(), keysOf(pair.getLease()).minus(pair.getKey()));
   }
 
-  /** For another log, in which the old indexes mean nothing. */
+  /** Clears the stamps of all leases, because old log indexes mean nothing in a new log. */
   Leases unstamped() {
     Leases all = this;
     for (LeaseRecord lease : byId.values()) {

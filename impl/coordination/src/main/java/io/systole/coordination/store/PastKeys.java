@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 
 /**
- * The keys of a range as they were at a revision. A key had the value that its next event replaced,
- * or else its present one. So the cost does not depend on the age of the revision.
+ * The keys of a range at a past revision. A key then had the value that its next event replaced, or
+ * else its current value. So the cost does not depend on the age of the revision.
  */
 final class PastKeys extends AbstractCollection<KeyValue> {
   private final Store store;
@@ -65,9 +65,7 @@ final class PastKeys extends AbstractCollection<KeyValue> {
     };
   }
 
-  /**
-   * Corrects the present number by the later events or by the changed keys, whichever are fewer.
-   */
+  /** Adjusts the current key count by the later events or the changed keys, whichever are fewer. */
   @Override
   public int size() {
     int count = range.part(store.keys()).size();

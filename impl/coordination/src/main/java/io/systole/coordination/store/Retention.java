@@ -8,22 +8,22 @@ import java.util.function.Predicate;
 
 /** Decides which events leave the history. */
 public final class Retention {
-  /** One command removes about this many ended events, so that no request waits long for it. */
+  /** One command removes about this many compacted events, so that it delays no request long. */
   private static final int MAX_REMOVED_EVENTS = 4096;
 
-  /** The limits of a store that no command has configured. */
+  /** The history limits of a store that no command has configured. */
   private static final int UNCONFIGURED_REVISIONS = 10_000;
 
   private static final long UNCONFIGURED_BYTES = 4 << 20;
 
   private Retention() {}
 
-  /** Whether events wait for their removal. Each {@code forget} command removes some. */
+  /** Whether compacted events still await removal. Each {@code forget} command removes some. */
   public static boolean hasEndedEvents(Store store) {
     return nextEnded(store.history()).isPresent();
   }
 
-  /** Begins the history at later revisions. */
+  /** Moves the start of the history forward, and removes events before it. */
   static Store compact(Store store, HistoryStarts starts) {
     Applications applications = store.room().applications();
     return store.with(
@@ -59,7 +59,7 @@ public final class Retention {
     return store.with(history);
   }
 
-  /** The events of some applications in one revision. */
+  /** The events to remove: those of the chosen applications in one revision. */
   private record Ended(long revision, Predicate<ByteString> chosen) {
     Revisions removeFrom(Revisions history, Applications applications) {
       return history.minus(revision, chosen, applications);

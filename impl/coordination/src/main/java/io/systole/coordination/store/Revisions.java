@@ -10,11 +10,11 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The latest changes, for watches and for reads of the past. Events before {@link Store#compacted}
- * may be missing, or may still wait for their removal.
+ * The store's history: the latest changes, for watches and for reads of the past. Events before
+ * {@link Store#compacted} may be missing, or may still wait for their removal.
  *
  * @param byKey the events of each key, the oldest first
- * @param encodedBytes of all revisions
+ * @param encodedBytes the encoded size of all kept revisions
  */
 public record Revisions(
     TreePMap<Long, Revision> kept,
@@ -32,7 +32,7 @@ public record Revisions(
           HistoryStarts.at(0),
           0);
 
-  /** The oldest revision at which all keys can be read. {@link Store#compacted} is exact. */
+  /** The oldest revision at which all keys can be read. See {@link Store#compacted} for a range. */
   public long compacted() {
     return starts.latest();
   }
@@ -42,7 +42,7 @@ public record Revisions(
     return shares.bytes();
   }
 
-  /** Sorts after the events up to a revision, and before all later ones. */
+  /** A search key that sorts after the events up to a revision, and before all later events. */
   static KeyEvent endOf(long revision) {
     return KeyEvent.newBuilder().setKv(KeyValue.newBuilder().setModRevision(revision + 1)).build();
   }
@@ -63,7 +63,7 @@ public record Revisions(
     return more.listing(next);
   }
 
-  /** With an event of a revision that {@link #listing} will add. */
+  /** Adds an event to the indexes only. {@link #listing} adds its revision afterwards. */
   Revisions indexing(KeyEvent event, Applications applications) {
     ByteString key = event.getKv().getKey();
     return new Revisions(
@@ -83,7 +83,7 @@ public record Revisions(
         encodedBytes + next.getSerializedSize());
   }
 
-  /** Without the events that some applications have in one revision. */
+  /** Removes the events of the chosen applications from one revision. */
   Revisions minus(long number, Predicate<ByteString> chosen, Applications applications) {
     Revision old = Objects.requireNonNull(kept.get(number));
     Revision.Builder rest = Revision.newBuilder().setNumber(number);
@@ -106,7 +106,7 @@ public record Revisions(
     return rest.getEventsCount() == 0 ? without : without.listing(rest.build());
   }
 
-  /** For other applications. Their history begins where that of all old ones is whole. */
+  /** Regroups the history by new applications. It begins where all old histories are complete. */
   Revisions regrouped(Applications applications) {
     Revisions all = NONE.with(HistoryStarts.at(compacted()));
     for (Revision one : kept.tailMap(compacted()).values()) {

@@ -9,16 +9,16 @@ import java.util.TreeMap;
 import org.pcollections.TreePMap;
 
 /**
- * The space that each application uses, and the rule for more.
+ * The space that each application uses, and the quota rules.
  *
- * <p>An application with a limit of its own has exactly that room. All others share the rest. When
- * that is used up, an application that holds little still grows, into a reserve of a quarter of the
- * store's limit. Half of the reserve is promised to the configured applications. The local socket
- * has a last reserve, for locks.
+ * <p>An application with its own limit has exactly that space. All other applications share the
+ * rest. When the shared space is used up, an application that holds little can still grow into a
+ * reserve of a quarter of the store's limit. Half of the reserve is guaranteed to the configured
+ * applications. The local socket has a last reserve, for locks.
  *
- * @param used bytes of keys, by application
- * @param leases their number, by user
- * @param bytes of all keys and leases
+ * @param used the bytes of keys, by application
+ * @param leases the number of leases, by user
+ * @param bytes the size of all keys and leases
  */
 public record Room(
     Applications applications,
@@ -31,7 +31,7 @@ public record Room(
   /** The bytes added to the size of each key and lease. */
   private static final int OVERHEAD = 128;
 
-  /** Each user can always have so many leases. */
+  /** The number of leases that each user can have even in a full store. */
   private static final int PROMISED_LEASES = 256;
 
   private static final long SOCKET_RESERVE_BYTES = 1 << 20;
@@ -41,12 +41,12 @@ public record Room(
     return applications.limits().getMaxBytes();
   }
 
-  /** History may use the room that keys leave free, and half of the limit besides. */
+  /** The history's limit: the space that keys leave free, plus half of the store's limit. */
   public long maxHistoryBytes() {
     return Math.max(maxBytes() / 4, maxBytes() + maxBytes() / 2 - bytes);
   }
 
-  /** Whether the applications without room of their own have used up what they share. */
+  /** Whether the applications without their own limit have used up the shared space. */
   public boolean isFull() {
     return applications.areConfigured() && excess() >= 0;
   }
@@ -60,7 +60,7 @@ public record Room(
     return (long) OVERHEAD + pair.getKey().size() + pair.getValue().size();
   }
 
-  /** Whether an application may have grown to its present size. */
+  /** Whether an application's size, after it has grown, is within its quota. */
   boolean admits(ByteString application, boolean socket) {
     long size = usedBy(application);
     Optional<Application> configured = applications.named(application);
@@ -71,10 +71,10 @@ public record Room(
     return own > 0 ? size <= own : size <= promise() || excess() <= 0;
   }
 
-  /** Whether a user may have got the present number of leases. */
+  /** Whether a user's number of leases, after a grant, is within the quota. */
   boolean admitsLeases(String user, boolean socket) {
     long count = leases.getOrDefault(user, 0L);
-    // Without accounts the socket and the port have the same user.
+    // Without accounts, socket and port clients are one user, so the socket ignores the count.
     return count <= PROMISED_LEASES || admitsUnnamed(socket ? 0 : OVERHEAD * count, socket);
   }
 
@@ -119,7 +119,7 @@ public record Room(
     return maxBytes() / 8 / Math.max(2, applications.limits().getApplicationsCount());
   }
 
-  /** By how many bytes the shared room is overfull. */
+  /** By how many bytes the shared space is exceeded; negative while space is free. */
   private long excess() {
     long taken = bytes;
     for (Application one : applications.limits().getApplicationsList()) {

@@ -13,11 +13,11 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * All that applications have stored. A value: a command gives a new one, which shares what it has
- * not changed.
+ * The immutable contents of the store. A command creates a new store, which shares all unchanged
+ * data.
  *
- * @param revision counts the commands that have changed keys, from 1
- * @param epoch the revision after the last jump, or 0
+ * @param revision the count of commands that have changed keys, starting at 1
+ * @param epoch the revision after the last jump forward (a restore or an accepted copy), or 0
  */
 @RecordBuilder
 public record Store(
@@ -31,10 +31,10 @@ public record Store(
   public static final Store EMPTY =
       new Store(1, 0, TreePMap.empty(KeyRange.ORDER), Leases.NONE, Revisions.NONE, Room.EMPTY);
 
-  /** The least distance of a jump. */
+  /** The least number of revisions that a jump skips. */
   private static final long JUMP_REVISIONS = 1_000_000_000;
 
-  /** Reads an image in one message. */
+  /** Rebuilds a store from an image that is a single message. */
   public static Store of(StoreImage image) {
     if (image.getPartsCount() > 0) {
       ImageReader reader = ImageReader.START;
@@ -57,18 +57,18 @@ public record Store(
     return store.at(image.getRevision(), history);
   }
 
-  /** The image in one message. {@link ImageParts} suits a store of any size. */
+  /** The whole image as a single message. For a large store, use {@link ImageParts}. */
   public StoreImage image() {
     return StoreImage.newBuilder().addAllParts(ImageParts.all(this)).build();
   }
 
   /**
-   * The store after a copy that may be old was accepted or restored. It keeps keys and leases. Its
-   * history ends, so every client has to list again.
+   * The store after a possibly old copy was accepted or restored: its revision jumps forward. It
+   * keeps keys and leases. Its history ends, so every client has to list the keys again.
    *
-   * <p>Lost copies may have jumped too, and nobody knows how far. So the revision also passes the
-   * microseconds since 1970, which grow faster than any store's revision and still fit in the
-   * numbers of JavaScript.
+   * <p>Lost copies may have jumped too, by an unknown distance. So the new revision is also at
+   * least the microseconds since 1970, which grow faster than any store's revision and still fit in
+   * the numbers of JavaScript.
    *
    * @param known the greatest revision that another copy is known to have had, or 0
    * @param epochMillis the time of day. All replicas must use the same value
@@ -124,7 +124,7 @@ public record Store(
     return at(revision, changes);
   }
 
-  /** With a new key, or a new value of a key. */
+  /** Returns the store with a key added or overwritten. */
   Store with(KeyValue pair) {
     KeyValue old = keys.get(pair.getKey());
     return new Store(
@@ -141,7 +141,7 @@ public record Store(
     return withLeaseTable(leaseTable.plus(lease)).withRoom(next);
   }
 
-  /** With other limits. Other prefixes make it necessary to count all keys again. */
+  /** Returns the store with new limits. If the prefixes change, all keys are counted again. */
   Store with(StoreLimits limits) {
     Applications next = new Applications(limits);
     if (next.prefixes().equals(room.applications().prefixes())) {

@@ -22,7 +22,7 @@ public enum StoreError {
   FUTURE(11, "mvcc: required revision is a future revision"),
   LEASE_TOO_LONG(11, "too large lease TTL"),
   UNKNOWN_METHOD(12, "method is not served"),
-  /** There is no quorum, or it has changed. A write may have been done. Clients try again. */
+  /** There is no quorum, or it has changed. A write may have been applied. Clients try again. */
   UNAVAILABLE(14, "request timed out"),
   BAD_TOKEN(16, "invalid auth token");
 
@@ -43,7 +43,6 @@ public enum StoreError {
     return text;
   }
 
-  /** Throws this error if the condition holds. */
   public void when(boolean condition) throws StoreException {
     if (condition) {
       throw new StoreException(this);

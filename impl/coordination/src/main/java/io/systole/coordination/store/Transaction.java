@@ -18,7 +18,7 @@ import io.systole.coordination.wire.EtcdWire.TxnResponse;
 import io.systole.coordination.wire.StoreWire.Revision;
 import java.util.Collection;
 
-/** Changes of keys that make one revision. Comparisons see the store as it was before. */
+/** Runs a transaction, whose changes make one revision. Comparisons see the store before it. */
 final class Transaction {
   /** The maximum total size that the reads of one transaction may return. */
   private static final long MAX_READ_BYTES = 64 << 20;
@@ -36,7 +36,7 @@ final class Transaction {
     this.changes = Revision.newBuilder().setNumber(before.revision() + 1);
   }
 
-  /** The store with all that was done. */
+  /** Finishes the transaction, and returns the store with its changes as a new revision. */
   Store end() {
     if (changes.getEventsCount() == 0) {
       return store;
@@ -45,7 +45,7 @@ final class Transaction {
     return Retention.trim(store.at(changes.getNumber(), history));
   }
 
-  /** Whether each application that has grown had the room for that. */
+  /** Whether each application that has grown is still within its quota. */
   boolean fits(boolean socket) {
     Room room = store.room();
     return !room.applications().areConfigured()
@@ -135,7 +135,7 @@ final class Transaction {
         .build();
   }
 
-  /** A missing key has no value, and 0 for all else. */
+  /** Evaluates a comparison. A missing key fails a value comparison, and has 0 in other fields. */
   private boolean holds(Compare compare) {
     Collection<KeyValue> found =
         new KeyRange(compare.getKey(), compare.getRangeEnd()).in(before.keys());

@@ -10,17 +10,17 @@ import io.systole.coordination.wire.EtcdWire.TxnRequest;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Refuses a transaction that no store could carry out, or that leaves the keys of its user. */
+/** Refuses a transaction that is invalid, too large, or uses keys outside its user's prefix. */
 public final class TransactionCheck {
   public static final int MAX_BYTES = 1536 << 10;
 
-  /** Of one list of comparisons or operations. */
+  /** The limit for one list of comparisons or operations. */
   private static final int MAX_OPERATIONS = 128;
 
-  /** Of all lists together. */
+  /** The limit for the comparisons and operations of all nested lists together. */
   private static final int MAX_NESTED_OPERATIONS = 1024;
 
-  /** Every replica has to be able to parse the transaction within a message. */
+  /** The nesting limit, so that every replica can parse the transaction within a message. */
   private static final int MAX_DEPTH = 16;
 
   private final ByteString prefix;
