@@ -16,8 +16,8 @@ import io.systole.xml.XmlException;
 import java.nio.file.Path;
 
 /**
- * Runs as {@link Systoled} does, and loads beforehand what a node with Corosync would. What was
- * loaded then goes into an archive of classes, from which daemons start faster.
+ * Runs like {@link Systoled}, but first loads the classes that a node with Corosync needs. The
+ * loaded classes go into a class archive, from which daemons start faster.
  */
 public final class ClassArchiveTraining {
 

@@ -16,13 +16,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Begins the fencing of a lost node in memory, for a class archive: the node that makes the archive
- * loses no peer. Without it, the first fencing of a process waits for its code to be linked.
+ * Begins the fencing of a lost node in memory, so that the class archive has this code: the node
+ * that makes the archive loses no peer. Otherwise the first fencing of a process would wait for its
+ * code to be linked.
  */
 final class FencingTraining {
   private FencingTraining() {}
 
-  /** Whether the fencing has begun in {@code view}, which {@code lost} is not in. */
+  /** Requests a fencing of {@code lost}, which is outside the view. Returns whether it began. */
   static boolean begins(View view, NodeName lost) {
     NodeName self = view.members().first();
     Epoch epoch = new Epoch(1, self);

@@ -37,8 +37,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Goes from the loss of a node to the start of its fencing in memory, for a class archive: the node
- * that makes the archive loses no peer.
+ * Simulates the loss of a node up to the start of its fencing, so that the class archive has this
+ * code. The node that makes the archive loses no peer.
  */
 final class LossTraining {
   private static final String CIB =
@@ -61,7 +61,7 @@ final class LossTraining {
 
   private LossTraining() {}
 
-  /** Whether it came to the fencing. */
+  /** Runs the simulation, and returns whether the fencing began. */
   static boolean run() throws CibException, XmlException {
     NodeName self = new NodeName("left");
     ImmutableSortedSet<NodeName> left = ImmutableSortedSet.of(self);

@@ -9,8 +9,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The program as it is installed by the time that its files were replaced. The supervisor becomes
- * it without a new process, so that nobody has to notice its end and start it again.
+ * The build that is installed after an update has replaced the program's files. The supervisor
+ * executes this build in its own process, so that nobody has to start the supervisor again.
  */
 final class NextBuild {
 
@@ -19,23 +19,19 @@ final class NextBuild {
   private final Supplier<ImmutableList<String>> command;
   private Optional<ProcessReplacement> succession = Optional.empty();
 
-  /**
-   * Knows how to start the next build.
-   *
-   * @param command with all arguments
-   */
+  /** @param command the command line that starts the next build, with all arguments */
   NextBuild(Supplier<ImmutableList<String>> command) {
     this.command = command;
   }
 
-  /** Loads what is needed as long as the files of this build are there. */
+  /** Loads the code for the replacement while the files of this build still exist. */
   synchronized void prepare() {
     if (succession.isEmpty()) {
       succession = Optional.of(new ProcessReplacement(command.get()));
     }
   }
 
-  /** Becomes the next build. Returns only if that is not possible. */
+  /** Replaces this process with the next build. Returns only if the replacement fails. */
   synchronized void begin() {
     prepare();
     try {

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  */
 public record RoleRegistry(ImmutableMap<String, Supplier<Role>> roles, EngineFactory engines) {
 
-  /** The roles of Systole. Each role has its line here, and nowhere else. */
+  /** The roles of Systole. A new role is registered only here. */
   public static RoleRegistry systole() {
     return new RoleRegistry(
         ImmutableMap.<String, Supplier<Role>>builder()
@@ -44,7 +44,7 @@ public record RoleRegistry(ImmutableMap<String, Supplier<Role>> roles, EngineFac
     return roles.keySet().asList();
   }
 
-  /** The roles of a node: with Corosync each process has its own connection to the engine. */
+  /** The roles that this node runs. With Corosync, no messaging role is needed. */
   public ImmutableList<String> names(NodeConfiguration configuration) {
     boolean embedded = configuration.engine().type() == NodeConfiguration.EngineType.JGROUPS;
     return names().stream()

@@ -55,7 +55,7 @@ public final class Systoled {
 
   private static final Duration COROSYNC_END = Duration.ofSeconds(10);
 
-  /** Whether the roles are being closed. Threads may then fail on what is closed already. */
+  /** Whether the roles are being closed. Threads may then fail on closed resources. */
   private static final AtomicBoolean CLOSING = new AtomicBoolean();
 
   private final RoleRegistry registry;
@@ -80,7 +80,7 @@ public final class Systoled {
    * @param main the class that a supervisor's children run where there is no image
    */
   static void run(RoleRegistry registry, Class<?> main, String[] arguments) {
-    // Before anything logs: the manager is chosen once.
+    // Set the log manager before anything logs: the JVM chooses the manager only once.
     System.setProperty("java.util.logging.manager", Logs.Manager.class.getName());
     Halt.onUncaught(Systoled::uncaught);
     VirtualThreads.prepare();
@@ -216,8 +216,8 @@ public final class Systoled {
   }
 
   /**
-   * Nothing may go on that a fenced node runs, now that its daemons are gone. A node that has
-   * stopped in order forgets its resources.
+   * Cleans up after the daemons have ended. A fenced node halts all its resources. A node that has
+   * stopped cleanly forgets its resources.
    */
   private static Exit halted(Exit exit, NodeConfiguration configuration) {
     if (exit == Exit.FENCED) {
@@ -231,7 +231,7 @@ public final class Systoled {
     return exit;
   }
 
-  /** A node that can run nothing must not vote. The stops of its resources may need Corosync. */
+  /** Ends Corosync so that a fenced node does not vote. Stop the resources before this call. */
   private static void endCorosync() {
     log().info("ends Corosync, so that this fenced node does not vote");
     CompletableFuture<Optional<String>> failure = new CompletableFuture<>();
@@ -260,7 +260,7 @@ public final class Systoled {
   /**
    * Does the work of this process. A signal does not end the process before the work has ended.
    *
-   * @param askStop what a request to stop the process does
+   * @param askStop runs when the process is asked to stop
    */
   private static Exit stoppable(Runnable askStop, Supplier<Exit> work) {
     CountDownLatch stopped = new CountDownLatch(1);
@@ -311,7 +311,7 @@ public final class Systoled {
     }
   }
 
-  /** Preparing for an update takes as long as the start itself, which the cluster waits for. */
+  /** Defers a slow preparation, so that it does not delay the start that the cluster awaits. */
   private static void afterTheStart(Runnable preparation) {
     HousekeepingThread.in(
         Duration.ofSeconds(2),
@@ -339,7 +339,7 @@ public final class Systoled {
     return registry.create(name).orElseThrow();
   }
 
-  /** A hook runs while the process waits to end, which is when the roles stop. */
+  /** A shutdown hook that requests the stop, and keeps the JVM alive until the roles stop. */
   private static Thread stopHook(Runnable askStop, CountDownLatch stopped) {
     return Thread.ofPlatform()
         .name("stop")
@@ -353,7 +353,7 @@ public final class Systoled {
         });
   }
 
-  /** Ends the process without another word: nothing that it would still do can be trusted. */
+  /** Logs the cause and halts at once: no further work of this process can be trusted. */
   private static void die(Throwable cause) {
     boolean misconfigured = cause instanceof RoleException e && e.isMisconfigured();
     Halt.after(
@@ -364,7 +364,7 @@ public final class Systoled {
         (misconfigured ? Exit.CONFIGURATION : Exit.INTERNAL).status());
   }
 
-  /** The main thread is the one that closes the roles and ends the process. */
+  /** An uncaught exception ends the process. During the closing, only one in main does so. */
   private static void uncaught(Throwable cause) {
     Thread thread = Thread.currentThread();
     try {

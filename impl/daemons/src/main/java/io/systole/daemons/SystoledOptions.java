@@ -9,14 +9,14 @@ import java.util.List;
 /**
  * The command line of {@code systoled}.
  *
- * @param role what to run
+ * @param role the role to run
  * @param config the node's configuration
  * @param logFile whether to write a log file besides standard error
- * @param verbose whether to log what is of interest to developers only
+ * @param verbose whether to log details for developers
  */
 record SystoledOptions(String role, Path config, boolean logFile, boolean verbose) {
 
-  /** A command line that is not understood, with what is wrong. */
+  /** An invalid command line. The message names the mistake. */
   static final class UsageException extends Exception {
 
     private static final long serialVersionUID = 1L;

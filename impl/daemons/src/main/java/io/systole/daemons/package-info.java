@@ -1,4 +1,4 @@
-/** A thin shell round each core, and the supervisor. */
+/** A thin shell around each core, and the supervisor. */
 @NullMarked
 package io.systole.daemons;
 

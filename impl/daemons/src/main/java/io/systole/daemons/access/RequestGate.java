@@ -18,17 +18,17 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Lets a role's requests through or refuses them, by {@link RequestRules}. What depends on the
- * access control lists the CIB manager is asked for, each time, so that a change of them counts at
- * once. If it does not answer, the request is refused.
+ * Admits or refuses a role's requests by {@link RequestRules}. If a rule depends on the access
+ * control lists, the gate asks the CIB manager each time, so that a change of the lists counts at
+ * once. If the CIB manager does not answer, the request is refused.
  *
- * <p>It may wait, so it is called on the threads of connections and never on the role's loop.
+ * <p>The gate may block, so call it on the threads of connections and never on the role's loop.
  */
 public final class RequestGate {
 
   private static final String ROOT = "root";
 
-  /** Most parts in one question, so that the CIB manager has time for others in between. */
+  /** The most CIB parts per permission query, so that the CIB manager can serve others too. */
   private static final int MOST_AT_ONCE = 200;
 
   private final NodeName node;
@@ -46,7 +46,7 @@ public final class RequestGate {
     this.served = served;
   }
 
-  /** As {@link #admit}, for a sender that has the name of a remote node. It is never a daemon. */
+  /** Like {@link #admit}, for a sender on a remote node, which never counts as a daemon. */
   public void admitRemote(IpcRequest request, Consumer<IpcRequest> role) {
     if (RequestRules.of(served, request.body()).senders() == RequestRule.Senders.DAEMONS) {
       request.fail(refused(request, "a remote node may not send this").error());
@@ -93,7 +93,7 @@ public final class RequestGate {
     }
   }
 
-  /** Refuses the request unless its sender may read or write all that it is about. */
+  /** Refuses the request unless its sender may read or write every CIB part that it affects. */
   private void demand(IpcRequest request, String kind, RequestRule rule) throws IpcException {
     // A request that names no node refers to this one.
     Element about = request.body();
@@ -109,7 +109,7 @@ public final class RequestGate {
     }
   }
 
-  /** The innermost element of a part. */
+  /** Describes a CIB part by its innermost element, for an error message. */
   private static String words(Element part) {
     Element inner = part;
     while (!inner.children().isEmpty()) {
@@ -181,7 +181,7 @@ public final class RequestGate {
             "run this as root, or ask an administrator for the right"));
   }
 
-  /** A request whose answer has only what its sender may read. */
+  /** A request whose answer is reduced to the entries that the sender may read. */
   private final class Filtered implements IpcRequest {
 
     private final IpcRequest request;

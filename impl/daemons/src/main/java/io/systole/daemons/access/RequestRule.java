@@ -7,8 +7,8 @@ import java.util.function.Function;
 /**
  * The users that may send a request. Root and the daemons' user may send all requests.
  *
- * @param senders who that is
- * @param parts what the rule is about, as the CIB has it: for {@link Senders#READERS} and {@link
+ * @param senders the kind of users that are admitted
+ * @param parts finds the CIB elements to check: for {@link Senders#READERS} and {@link
  *     Senders#WRITERS} the parts that a request touches, for {@link Senders#FILTERED} the part that
  *     stands for one element of the answer
  */
@@ -16,7 +16,7 @@ record RequestRule(Senders senders, Function<Element, ImmutableList<Element>> pa
 
   /** Kinds of users. */
   enum Senders {
-    /** Nobody else. Only daemons send this request. */
+    /** Only root and the daemons' user. */
     DAEMONS,
     /** Everybody who may connect. */
     ADMITTED,
@@ -24,11 +24,11 @@ record RequestRule(Senders senders, Function<Element, ImmutableList<Element>> pa
     LISTS,
     /** Everybody whom no access control list restricts. */
     UNRESTRICTED,
-    /** Everybody who may read the parts. */
+    /** Everybody who may read the CIB parts that the request touches. */
     READERS,
-    /** Everybody who may write the parts. */
+    /** Everybody who may write the CIB parts that the request touches. */
     WRITERS,
-    /** Everybody who may connect. The answer has only what he may read. */
+    /** Everybody who may connect. The answer has only the entries that the user may read. */
     FILTERED
   }
 

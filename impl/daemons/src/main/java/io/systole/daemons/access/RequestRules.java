@@ -9,8 +9,8 @@ import io.systole.daemons.access.RequestRule.Senders;
 import io.systole.xml.Element;
 
 /**
- * The table of permitted senders for the requests of all roles. An action that has no element of
- * its own in the CIB needs the right to the element that it changes there in the end. The page
+ * The table of permitted senders for the requests of all roles. An action without a CIB element of
+ * its own needs the right to the CIB element that the action finally changes. The page
  * docs/reference/requests.md has the same table, and a test compares the two.
  */
 public final class RequestRules {
@@ -130,13 +130,13 @@ public final class RequestRules {
   /**
    * The rule for a request.
    *
-   * @param body the request; one without a node is about the node that it is sent to
+   * @param body the request; if it names no node, it refers to the receiving node
    */
   static RequestRule of(String role, Element body) {
     if (body.is("ping")) {
       return ADMITTED;
     }
-    // A request with an epoch is a coordinator's order. A greater epoch would replace the real one.
+    // A request with an epoch is the DC's order. A forged greater epoch would replace the real DC.
     return body.has("epoch")
         ? DAEMONS
         : TABLE.getOrDefault(role, ImmutableMap.of()).getOrDefault(body.name(), DAEMONS);

@@ -40,7 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** An attribute manager at work. For the role's event loop alone. */
+/** The running attribute manager. Only the role's event loop may use it. */
 final class AttributeManager {
 
   private static final String GROUP = "attributes";
@@ -52,18 +52,18 @@ final class AttributeManager {
   private final Map<Long, Waiting> waiting = new HashMap<>();
   private final PublishedAttributes published;
 
-  /** They wait for the values of the other nodes: a DC would empty the CIB of what it lacks. */
+  /** Subscriptions that await the other nodes' values. A DC would delete missing attributes. */
   private final List<IpcRequest> subscribing = new ArrayList<>();
 
   private boolean wasSynchronised;
   private boolean merging;
 
-  /** Whether a sweep of this node is on its way. */
+  /** Whether this node has requested a sweep of deleted attributes and awaits its delivery. */
   private boolean sweepRequested;
 
   private long handles;
 
-  /** A request and the word that it is answered with once it is done. */
+  /** A pending request, and the element name of its success reply. */
   private record Waiting(IpcRequest request, String done) {}
 
   AttributeManager(RoleContext context) throws RoleException {
@@ -95,7 +95,6 @@ final class AttributeManager {
     subscribing.removeIf(request -> request.peer().equals(peer));
   }
 
-  /** A client asks. */
   void requested(IpcRequest request) {
     Element body = request.body();
     try {
@@ -123,7 +122,7 @@ final class AttributeManager {
     PromotionAttributes.ofScore(key.name()).ifPresent(resource -> endHold(key.node(), resource));
   }
 
-  /** An agent has set or deleted its promotion score. Only this manager sees the second case. */
+  /** Removes the promotion hold: an agent has set or deleted its promotion score. */
   private void endHold(NodeName node, String resource) {
     AttributeKey hold = new AttributeKey(node, PromotionAttributes.hold(resource));
     if (machine.state().table().text(hold).isPresent()) {
@@ -240,7 +239,7 @@ final class AttributeManager {
     }
   }
 
-  /** The group of the attribute managers. */
+  /** Receives the views and messages of the attribute managers' group. */
   private final class Members implements EngineListener {
 
     @Override

@@ -8,8 +8,8 @@ import io.systole.ipc.Peer;
 import java.util.Optional;
 
 /**
- * {@code systoled attributes}. It keeps nothing on disk: after a restart the values come from its
- * peers, and when all nodes have gone they are gone, too.
+ * {@code systoled attributes}. The role keeps nothing on disk: after a restart the values come from
+ * its peers, and the values are lost when all nodes stop.
  */
 public final class AttributesRole implements Role {
 

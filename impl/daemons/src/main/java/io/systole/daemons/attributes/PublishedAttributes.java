@@ -16,9 +16,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * The attributes as subscribers, and so the CIB, are to have them: without the private ones, and
- * with changes held back for their delay. The delay is per name and not per node, so that a fault
- * that all nodes notice one after the other moves nothing. For the role's event loop alone.
+ * The attributes that subscribers, and thus the CIB, receive. Private attributes are left out, and
+ * changes are held back for their delay. The delay is per name and not per node, so that a fault
+ * that all nodes notice in turn moves no resource. Only the role's event loop may use this.
  */
 final class PublishedAttributes {
 

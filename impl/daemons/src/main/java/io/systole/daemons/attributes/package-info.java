@@ -1,4 +1,4 @@
-/** The attribute manager: a shell round the attributes machine, with groups and clients. */
+/** The attribute manager: the shell that connects the attributes machine to peers and clients. */
 @NullMarked
 package io.systole.daemons.attributes;
 

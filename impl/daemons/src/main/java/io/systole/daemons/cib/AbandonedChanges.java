@@ -24,15 +24,15 @@ import java.util.function.Supplier;
 
 /**
  * Undoes the temporary change of a command that has ended, or that has lost its node or its target.
- * A command's connection shows its own CIB manager that it runs. The other CIB managers see only
- * whether that one is a member. Several nodes may propose the same undoing. Each proposal is bound
- * to one version, so one succeeds.
+ * The local CIB manager knows from the open connection that a command runs. The other CIB managers
+ * see only whether the command's node is a member. Several nodes may propose the same undoing. Each
+ * proposal is bound to one version, so only one succeeds.
  *
- * <p>For the loop of the CIB manager alone.
+ * <p>Only the loop of the CIB manager may use this.
  */
 final class AbandonedChanges {
 
-  /** The pause between attempts. Another change may overtake one, or its term may end. */
+  /** The pause between attempts. An attempt fails if it is overtaken or its term ends. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private final RoleContext context;

@@ -25,9 +25,7 @@ final class AsideKeeper {
   private final Runnable changed;
   private ImmutableList<String> names;
 
-  /**
-   * @param changed runs on the loop when there are other {@link #names}
-   */
+  /** @param changed runs on the loop after {@link #names} has been read again */
   AsideKeeper(RoleContext context, AsideStore store, Platform.Worker thread, Runnable changed)
       throws RoleException {
     this.context = context;
@@ -57,7 +55,7 @@ final class AsideKeeper {
     thread.execute(() -> store.add(cib));
   }
 
-  /** For the storing thread, before it replaces the stored CIB. Returns the failure, if any. */
+  /** Saves the set-aside CIBs, or returns the failure. Call before replacing the stored CIB. */
   Optional<SaveResult> save() {
     try {
       if (store.save()) {

@@ -31,24 +31,23 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Where changes of this node's clients wait for their turn. What a change of the configuration
- * would make of it is judged by the schema here, once in the cluster, and the change is proposed
- * for that very configuration; if another's change comes before it, it is judged anew. So that one
- * is not made for a configuration that the one before it has just replaced, they are proposed one
- * after another, each when the one before has its place in the agreed order. Changes of the status
- * are not judged and do not wait.
+ * Queues the changes of this node's clients. The configuration that a change would produce is
+ * validated here against the schema, on this node only. The change is then proposed for exactly the
+ * version that was checked. If another change overtakes it, it is validated again.
  *
- * <p>For the loop of the CIB manager alone. See docs/adr/0016.
+ * <p>Each change is proposed only when the previous change has its place in the agreed order, so
+ * that no change is based on a replaced version. Changes of the status are not validated and do not
+ * wait. Only the loop of the CIB manager may use this. See docs/adr/0016.
  */
 final class ChangeQueue {
 
-  /** Most changes that wait. */
+  /** The most changes that may wait in the queue. */
   static final int MAX_WAITING = CibState.MAX_PROPOSALS;
 
   /** How often other changes may overtake a change before its client receives an error. */
   static final int MAX_TRIES = 100;
 
-  /** Of a configuration, which is held several times during a change. */
+  /** The size limit of a configuration. A change holds several copies in memory. */
   private static final XmlLimits LARGEST = IpcLimits.MESSAGE;
 
   /** The form of ctime(3), which monitoring reads. */
@@ -64,24 +63,20 @@ final class ChangeQueue {
   private Optional<Proposed> proposed = Optional.empty();
   private boolean advancing;
 
-  /** Brings changes to the replica. */
+  /** Passes changes to the replica. */
   interface Proposer {
 
-    /**
-     * Proposes; the number of the proposal, or nothing if it was refused, and answered, at once.
-     */
+    /** Returns the proposal's number, or empty if it was refused and answered at once. */
     OptionalLong propose(IpcRequest request, CibChange change);
 
-    /** The change that is proposed next would give this configuration. */
+    /** Announces the configuration that the next proposed change would produce. */
     void expect(IpcRequest request, Cib after);
 
-    /** Answers a request with what came of it. */
+    /** Answers a request with the result of its edit. */
     void answer(IpcRequest request, EditResult result);
   }
 
-  /**
-   * @param tries how often it has been proposed
-   */
+  /** @param tries how often the change has been proposed */
   private record Waiting(IpcRequest request, CibChange change, int tries) {}
 
   /** A change as it is proposed, and its effect on the configuration. */
@@ -89,9 +84,7 @@ final class ChangeQueue {
 
   private record Proposed(long number, Waiting what) {}
 
-  /**
-   * @param replica the replica as it is
-   */
+  /** @param replica supplies the current state of the replica */
   ChangeQueue(Supplier<CibState> replica, LongSupplier nowMillis, Proposer proposer) {
     this.nowMillis = nowMillis;
     this.replica = replica;
@@ -112,9 +105,7 @@ final class ChangeQueue {
     }
   }
 
-  /**
-   * Whether a refusal is none for the client, since the change is to be judged and proposed anew.
-   */
+  /** Queues an overtaken change again. If true is returned, the client gets no refusal. */
   boolean triesAgain(long number, EditResult.Refused why) {
     Optional<Waiting> refused =
         proposed
@@ -125,14 +116,14 @@ final class ChangeQueue {
     return refused.isPresent();
   }
 
-  /** The client and its own form of the change that was last proposed under {@code number}. */
+  /** If the last proposal has this number, passes its client and original change to the action. */
   void ifProposed(long number, BiConsumer<Peer, CibChange> action) {
     proposed
         .filter(one -> one.number() == number)
         .ifPresent(one -> action.accept(one.what().request().peer(), one.what().change()));
   }
 
-  /** To be called after each step of the replica: proposes what has its turn now. */
+  /** Proposes the changes whose turn has come. Call this after each step of the replica. */
   void advance() {
     if (advancing) {
       return;
@@ -147,12 +138,12 @@ final class ChangeQueue {
     }
   }
 
-  /** The oldest schemas have no place for more than the time. */
+  /** Whether the schema allows the update-* attributes. The oldest allows only the time. */
   private static boolean isSignable(Cib cib) {
     return !cib.root().attribute("validate-with", "").equals("pacemaker-1.0");
   }
 
-  /** Whether what was proposed last has no place in the order yet. */
+  /** Whether the last proposal still awaits its place in the agreed order. */
   private boolean isUnderWay() {
     return proposed
         .flatMap(one -> Optional.ofNullable(replica.get().proposals().get(one.number())))

@@ -29,7 +29,7 @@ final class ChangeWarmUp {
     }
   }
 
-  /** The monitor for a role shows that, and needs no evaluation of rules. */
+  /** Detects a promotable clone by an operation with a role, so no rule must be evaluated. */
   private static boolean hasPromotableClone(Cib cib) {
     return cib.configuration().child("resources").stream()
         .flatMap(resources -> resources.children().stream())

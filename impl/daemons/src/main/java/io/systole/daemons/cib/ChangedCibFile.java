@@ -34,7 +34,7 @@ import java.util.logging.Logger;
  */
 record ChangedCibFile(Checkpoints checkpoints, CibStore store, Path aside, Logger log) {
 
-  /** Returns the CIB with which the node starts, which is stored by then. */
+  /** Returns the CIB with which the node starts. That CIB is on disk when this returns. */
   StoredCib obey(StoredCib stored) throws RoleException {
     try {
       Optional<StoredCib> wanted = wanted(stored);
@@ -60,7 +60,7 @@ record ChangedCibFile(Checkpoints checkpoints, CibStore store, Path aside, Logge
     };
   }
 
-  /** An earlier version kept no record, and its copy may be old or cut off. */
+  /** Handles a cib.xml from a release that kept no record. The file may be old or cut off. */
   private Optional<StoredCib> unrecorded(StoredCib stored) throws IOException, RoleException {
     if (stored.equals(StoredCib.NOTHING)) {
       return replacement(stored, read());

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Keeps {@code cib.xml} a copy of the stored CIB, on a thread of its own. It also undoes what
- * others do to the file while the node runs, so that the next start does not obey that.
+ * Keeps {@code cib.xml} a copy of the stored CIB, on a separate thread. Also overwrites outside
+ * changes to the file while the node runs, so that the next start does not adopt them.
  */
 final class CheckpointKeeper implements AutoCloseable {
 
@@ -30,7 +30,7 @@ final class CheckpointKeeper implements AutoCloseable {
   private volatile Cib newest;
   private boolean closed;
 
-  /** For the thread alone: a lasting failure is logged once. */
+  /** Whether the last write failed, so that a lasting failure is logged once. Worker only. */
   private boolean failing;
 
   CheckpointKeeper(RoleContext context, Checkpoints checkpoints, Cib stored) {
@@ -48,7 +48,7 @@ final class CheckpointKeeper implements AutoCloseable {
     plan();
   }
 
-  /** A front end may edit the file as soon as the node has stopped, so it has to be current. */
+  /** Writes the file a last time: a front end may edit it as soon as the node has stopped. */
   @Override
   public void close() {
     timer.cancel();

@@ -13,7 +13,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** Answers questions about the CIB as it is and as it was, as far as the lists allow. */
+/** Answers queries for the CIB and its history, as far as the access control lists allow. */
 final class CibAnswers {
 
   private CibAnswers() {}
@@ -27,10 +27,7 @@ final class CibAnswers {
     }
   }
 
-  /**
-   * Answers with a user's permissions on parts of the CIB, for a daemon that was asked to change
-   * them.
-   */
+  /** Answers with a user's permissions on parts of the CIB, for a daemon that checks a request. */
   static void permission(IpcRequest request, Cib cib, Optional<Acl> acl) {
     Element.Builder answer =
         Element.builder("permissions").attribute("restricted", Boolean.toString(acl.isPresent()));
@@ -46,7 +43,7 @@ final class CibAnswers {
     request.reply(answer.build());
   }
 
-  /** A history shows what has been, which nobody has thought of who wrote the lists of today. */
+  /** Restricted users see no history: the current access lists were not written for old CIBs. */
   static void history(IpcRequest request, CibHistory history, Optional<Acl> acl) {
     Long number = Longs.tryParse(request.body().attribute("number", ""));
     if (acl.isPresent()) {

@@ -31,7 +31,7 @@ final class CibClients {
   /**
    * A subscriber to changes.
    *
-   * @param user who sees what the lists allow
+   * @param user the user whose access control lists filter the CIB
    * @param patches whether it receives patchsets instead of the whole CIB
    */
   private record Subscriber(Peer peer, CibUser user, boolean patches) {}
@@ -59,7 +59,7 @@ final class CibClients {
     subscribers.remove(peer.number());
   }
 
-  /** The number under which a change is proposed. */
+  /** Registers the request for an answer, and returns the number for its proposal. */
   long awaitChange(IpcRequest request) {
     changes.put(++lastNumber, request);
     return lastNumber;
@@ -70,7 +70,7 @@ final class CibClients {
     return ++lastNumber;
   }
 
-  /** The change is going to be proposed under another number. */
+  /** Forgets a proposal number, because the change will be proposed under a new number. */
   void forgetChange(long number) {
     changes.remove(number);
   }

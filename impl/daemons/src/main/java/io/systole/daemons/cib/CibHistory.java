@@ -44,12 +44,12 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The last configurations that this node has had, with who changed what and when. Nothing depends
- * on it, so an entry that cannot be stored or read is only logged. For the loop alone, but for the
- * writing.
+ * The last configurations of this node, each with its author, time and difference. Nothing depends
+ * on the history, so an entry that cannot be stored or read is only logged. Only the loop may use
+ * this; a worker writes the files.
  *
- * <p>Entries are in files. They are in memory too as long as there is enough of it: fifty great
- * configurations that have little in common would fill the heap.
+ * <p>Entries are in files, and are cached only while memory suffices: fifty large configurations
+ * that have little in common would fill the heap.
  */
 final class CibHistory implements AutoCloseable {
 
@@ -74,7 +74,7 @@ final class CibHistory implements AutoCloseable {
   /**
    * The origin of a change.
    *
-   * @param node on which the user asked for it; empty if it came from another replica
+   * @param node the node on which the user made the change; empty if it came from another replica
    */
   record Source(String user, String node, Optional<Author> author) {
 
@@ -87,14 +87,14 @@ final class CibHistory implements AutoCloseable {
   private record Difference(Element patchset, Optional<String> summary) {}
 
   /**
-   * A configuration, and how it came to be.
+   * A configuration, and the change that produced it.
    *
    * @param number counts this node's entries, from 1
    */
   private record Entry(
       long number, Source source, Instant time, Supplier<Difference> difference, Cib cib) {
 
-    /** Without what it was and is, for a list. */
+    /** The entry without its patchset and CIB, for a list. */
     Element line() {
       return Element.builder("entry")
           .attribute("number", number)
@@ -143,7 +143,7 @@ final class CibHistory implements AutoCloseable {
     private volatile Optional<Element> line = Optional.empty();
     private volatile SoftReference<Entry> remembered = new SoftReference<>(null);
 
-    /** One that an earlier process has written. It is read when somebody asks. */
+    /** An entry that an earlier process has written. Its file is read on demand. */
     Kept(long number, boolean automatic) {
       this.number = number;
       this.automatic = automatic;
@@ -159,13 +159,13 @@ final class CibHistory implements AutoCloseable {
       return number + (automatic ? AUTOMATIC : "") + SUFFIX;
     }
 
-    /** From now on the memory may be had for something else. */
+    /** Marks the entry as written, so that its memory may be reclaimed. */
     void written(Entry entry) {
       line = Optional.of(entry.line());
       unwritten = Optional.empty();
     }
 
-    /** For a list. */
+    /** The short form of the entry, for a list. */
     Optional<Element> line() {
       Optional<Element> known = unwritten.map(Entry::line).or(() -> line);
       if (known.isPresent()) {
@@ -193,7 +193,7 @@ final class CibHistory implements AutoCloseable {
     this.journal = context.platform().journal(CibRole.NAME);
   }
 
-  /** The history that lies in {@code folder}. */
+  /** Opens the history in {@code folder}. */
   static CibHistory open(RoleContext context, Path folder) {
     CibHistory history = new CibHistory(context, folder);
     history.load();
@@ -214,15 +214,15 @@ final class CibHistory implements AutoCloseable {
       String user = change.userName().orElse("hacluster");
       add(new Source(user, delivered.sender().value(), author), old, cib);
     } else {
-      // From another replica, which has the history of how it came to be.
+      // The configuration came from another replica, which alone knows its origin.
       add(new Source("hacluster", "", Optional.empty()), old, cib);
     }
   }
 
-  /** Keeps a configuration that has just come to be. */
+  /** Adds an entry for a new configuration. */
   void add(Source source, Cib before, Cib after) {
     Cib made = after.withoutStatus();
-    // A great difference takes its time, which the loop has not got.
+    // A large difference is slow to compute, so it is computed outside the loop.
     Supplier<ConfigurationDiff> forPeople =
         Suppliers.memoize(() -> ConfigurationDiff.between(before.root(), made.root()));
     journal.recordAll(() -> List.of(ChangeEvents.of(source, before, made, forPeople.get())));
@@ -248,8 +248,8 @@ final class CibHistory implements AutoCloseable {
   }
 
   /**
-   * Drops the entries beyond the limits, and returns their files. An administrator's entry takes
-   * all older ones with it. So only automatic changes are missing between two entries.
+   * Drops the entries beyond the limits, and returns their files. When an administrator's entry is
+   * dropped, all older entries go too. So only automatic changes are missing between two entries.
    */
   private List<String> dropOldest() {
     List<String> dropped = new ArrayList<>();
@@ -273,7 +273,7 @@ final class CibHistory implements AutoCloseable {
         .withChildren(entries.reversed().stream().flatMap(kept -> kept.line().stream()).toList());
   }
 
-  /** An entry whole: what changed, and what it then was. */
+  /** A whole entry, with its patchset and the resulting configuration. */
   Optional<Element> entry(long number) {
     return entries.stream().filter(kept -> kept.number == number).findFirst().flatMap(Kept::whole);
   }
@@ -286,7 +286,7 @@ final class CibHistory implements AutoCloseable {
         .findFirst();
   }
 
-  /** Which entries there are, for people. */
+  /** Describes the range of kept entries, for an error message. */
   String kept() {
     return entries.isEmpty()
         ? "keeps none yet"
@@ -299,7 +299,7 @@ final class CibHistory implements AutoCloseable {
                 : ", without older automatic changes");
   }
 
-  /** Lets what is being written end. */
+  /** Lets pending writes finish. */
   @Override
   public void close() {
     thread.close();
@@ -326,7 +326,7 @@ final class CibHistory implements AutoCloseable {
     }
   }
 
-  /** The line of an entry is its start tag. No value in that has a bare {@code >}. */
+  /** Reads only the start tag of an entry. No attribute value has a bare {@code >}. */
   private static Element startTag(InputStream file) throws IOException, XmlException {
     String head = new String(file.readNBytes(LONGEST_LINE), StandardCharsets.UTF_8);
     return Xml.parse(head.substring(0, head.indexOf('>') + 1) + "</entry>");
@@ -342,7 +342,7 @@ final class CibHistory implements AutoCloseable {
         new GZIPInputStream(new ByteArrayInputStream(disk.folder(folder).read(file)))) {
       return Optional.of(reader.read(in));
     } catch (IOException | XmlException | CibException | RuntimeException e) {
-      // Numbers and times are read as they are: a file that nobody has written is passed over.
+      // Parsing a number or time may throw unchecked exceptions. A damaged file is skipped.
       context.log().log(
           Level.WARNING,
           "an entry of the CIB's history is passed over: " + folder.resolve(file),

@@ -135,7 +135,7 @@ final class CibMessages {
     return new IpcError(Ascii.toLowerCase(cause.name()).replace('_', '-'), reason, remedy);
   }
 
-  /** The user may not do this, or nothing of what it is about. */
+  /** The error for a request that the access control lists deny. */
   static IpcError denied(String what) {
     return new IpcError(
         EDIT_FAULT + EditFault.DENIED.word(),
@@ -148,7 +148,7 @@ final class CibMessages {
     return new IpcError(EDIT_FAULT + refused.fault().word(), refused.reason(), refused.remedy());
   }
 
-  /** A view's id as {@link ViewId#toString} writes it. */
+  /** Parses the attribute {@code replicas}: a view's id as {@link ViewId#toString} writes it. */
   private static ViewId replicas(Element order) throws CibException {
     String text = order.attribute("replicas", "");
     int at = text.indexOf('@');

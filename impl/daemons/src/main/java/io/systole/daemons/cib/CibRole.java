@@ -234,7 +234,7 @@ public final class CibRole implements Role {
     withholdPromise();
   }
 
-  /** No round waits for a write that is overdue, also if the round has begun after that write. */
+  /** Reports an overdue write to the replica, so that no round waits for it, even a later one. */
   private void withholdPromise() {
     if (running.filter(now -> now.disk().isOverdue() && now.state().owesPromise()).isPresent()) {
       feed(new CibEvent.StoringOverdue());
@@ -261,7 +261,7 @@ public final class CibRole implements Role {
     CibEvent.SynchroniseOrdered order = CibMessages.readOrder(request.body());
     held.ordered(order.epoch(), request.body());
     Step<CibState, CibEffect> step = step(order, new Cause.Local("request"));
-    // The order is awaited only now: one that it supersedes is answered in the step itself.
+    // Await this order only after the step, because the step answers any order that it supersedes.
     if (step.refusal().isPresent()) {
       request.fail(CibMessages.error(step.refusal().get()));
     } else {
@@ -350,7 +350,7 @@ public final class CibRole implements Role {
     publishNotices();
   }
 
-  /** A replica that leaves the group and comes back makes the coordinator open a round. */
+  /** Leaves the group and joins again after a divergence, which makes the DC open a round. */
   private void diverged(Running now, CibEffect.ReportDivergence divergence) {
     now.context()
         .log()
@@ -383,7 +383,7 @@ public final class CibRole implements Role {
                 join(now.context())));
   }
 
-  /** Takes what happened on another thread or later, if the role still runs then. */
+  /** Passes an event to the replica, unless the role has stopped meanwhile. */
   private void feed(CibEvent event) {
     feed(event, new Cause.Local(event.getClass().getSimpleName()));
   }
@@ -394,7 +394,7 @@ public final class CibRole implements Role {
     }
   }
 
-  /** Brings what peers on other machines ask to the loop. */
+  /** Passes the requests of clients on other machines to the loop. */
   private final class FromRemote implements RemoteAccess.Manager {
 
     private final RoleContext context;
@@ -415,7 +415,7 @@ public final class CibRole implements Role {
     }
   }
 
-  /** Proposes what clients ask for. */
+  /** Passes the queued changes of clients to the replica, and answers the clients. */
   private final class FromDesk implements ChangeQueue.Proposer {
 
     @Override

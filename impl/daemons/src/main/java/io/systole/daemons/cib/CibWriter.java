@@ -10,7 +10,7 @@ import io.systole.protocol.cib.CibEvent;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Writes the CIB to disk on a thread of its own, one after another. */
+/** Writes CIBs to disk in order, on a separate thread. */
 final class CibWriter implements AutoCloseable {
 
   private final RoleContext context;
@@ -20,7 +20,7 @@ final class CibWriter implements AutoCloseable {
   private final AsideKeeper aside;
   private final ChangeWarmUp warmUp;
 
-  /** For the loop alone: a full disk is logged when it is met, and not at each attempt. */
+  /** Whether the last write failed, so that a lasting failure is logged once. Loop only. */
   private boolean failing;
 
   CibWriter(
@@ -46,7 +46,7 @@ final class CibWriter implements AutoCloseable {
     });
   }
 
-  /** Lets what is being written end; nothing more is written. */
+  /** Lets pending writes finish, and accepts no further write. */
   @Override
   public void close() {
     thread.close();

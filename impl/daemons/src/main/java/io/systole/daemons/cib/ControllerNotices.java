@@ -26,7 +26,7 @@ final class ControllerNotices {
     this.held = held;
   }
 
-  /** Sends all that is not as on a healthy replica. */
+  /** Sends a new subscriber all notices that differ from those of a healthy replica. */
   void subscribed(Cib cib, DiskWatch disk) {
     if (held.any()) {
       clients.notifyController(held.event(), cib);

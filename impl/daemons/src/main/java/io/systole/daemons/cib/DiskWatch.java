@@ -6,7 +6,7 @@ import io.systole.protocol.cib.CibEvent;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Times the writes of the CIB, and knows what is wrong with the disk. For the loop alone. */
+/** Times the writes of the CIB, and tracks the disk's fault. Only the event loop may use this. */
 final class DiskWatch implements AutoCloseable {
   /** How long a write may take before the cluster goes on without it. */
   static final Duration STORE_LIMIT = Duration.ofSeconds(10);
@@ -14,7 +14,7 @@ final class DiskWatch implements AutoCloseable {
   /** The limit after a slow write. Disks that are all slow could otherwise never begin a term. */
   static final Duration SLOW_STORE_LIMIT = Duration.ofSeconds(30);
 
-  /** How long a full disk is left alone before it is tried again. */
+  /** The pause before a failed write is tried again. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private static final String HANGS = "its disk does not store the CIB in time";
@@ -72,7 +72,7 @@ final class DiskWatch implements AutoCloseable {
     }
   }
 
-  /** Each change can cause a failed write. They share one retry, so that retries do not pile up. */
+  /** Schedules a retry. Failed writes share one retry, so that retries do not pile up. */
   void retryLater(Runnable retry) {
     if (!retryPlanned) {
       retryPlanned = true;

@@ -19,18 +19,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Why this replica takes no changes of the configuration, and the changes whose clients wait for a
- * fencing. A client repeats its change when a term has begun. Until then the controller may fence
- * with the devices that the change would configure (docs/adr/0040).
+ * Tracks why this replica refuses changes of the configuration, and holds the changes whose clients
+ * wait for a fencing. A client repeats its change when a term has begun. Until then the controller
+ * may fence with the devices that the change would configure (docs/adr/0040).
  *
- * <p>For the loop of the CIB manager alone.
+ * <p>Only the loop of the CIB manager may use this.
  */
 final class HeldChanges {
 
   /** The code of a refusal after which the client waits. */
   private static final String AWAITS_FENCING = "awaits-fencing";
 
-  /** Each held change is applied and judged again when another comes or goes. */
+  /** The most held changes. All are applied and validated again when one comes or goes. */
   private static final int MAX_HELD = 32;
 
   private final Map<Long, CibChange> byPeer = new LinkedHashMap<>();
@@ -44,17 +44,17 @@ final class HeldChanges {
 
   private record Round(Epoch epoch, Obstacle obstacle) {}
 
-  /** This node's controller has ordered a round. */
+  /** Remembers the obstacle to a term, if any, in this node's request for a round. */
   void ordered(Epoch epoch, Element order) {
     ordered = MandateCodec.obstacle(order).map(obstacle -> new Round(epoch, obstacle));
   }
 
-  /** The message that opens a round, with the obstacle for the other replicas. */
+  /** Adds the round's obstacle to its opening message, for the other replicas. */
   Element explained(Epoch epoch, Element opening) {
     return MandateCodec.withObstacle(opening, of(ordered, epoch));
   }
 
-  /** This replica takes part in a round. */
+  /** Remembers the obstacle, if any, of the round that this replica has just joined. */
   void opened(Epoch epoch, Element opening) {
     present = MandateCodec.obstacle(opening).map(obstacle -> new Round(epoch, obstacle));
   }
@@ -92,7 +92,7 @@ final class HeldChanges {
         : CibMessages.error(CibRefusal.NO_QUORUM);
   }
 
-  /** Keeps a change that has passed all checks and waits for a fencing, in place of an earlier. */
+  /** Holds a valid change that waits for a fencing. It replaces the client's earlier change. */
   void keep(CibState state, Peer peer, CibChange change) {
     if (awaits(state) == Obstacle.Awaits.FENCING
         && peer.isOpen()
@@ -101,13 +101,13 @@ final class HeldChanges {
     }
   }
 
-  /** The client has given up. Returns whether it had a change here. */
+  /** Forgets a client that has given up. Returns whether the client was waiting. */
   boolean release(Peer peer) {
     byPeer.remove(peer.number());
     return waiters.remove(peer.number()) != null;
   }
 
-  /** Drops the changes for which the last round holds nobody. Returns whether there were any. */
+  /** Drops the changes and waiters that the last round no longer blocks. True if any were. */
   boolean releaseIfOver(CibState state) {
     int before = byPeer.size() + waiters.size();
     if (before > 0 && state.synchronised() && awaits(state) != Obstacle.Awaits.FENCING) {
@@ -127,7 +127,7 @@ final class HeldChanges {
     return waiters.values().stream().distinct().toList();
   }
 
-  /** The event for the controller, if the held changes make another CIB than before. */
+  /** The event for the controller, if the CIB with the held changes applied has changed. */
   Optional<Element> news(Cib cib) {
     Cib after = cib;
     for (CibChange change : byPeer.values()) {
@@ -143,7 +143,7 @@ final class HeldChanges {
     return result.equals(before) ? Optional.empty() : Optional.of(event());
   }
 
-  /** The present result of the held changes. */
+  /** The event with the CIB that the held changes would produce. */
   Element event() {
     Element event = Element.of("changes-held");
     return result.map(cib -> event.plus(cib.root())).orElse(event);

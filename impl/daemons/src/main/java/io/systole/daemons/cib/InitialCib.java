@@ -71,8 +71,8 @@ final class InitialCib {
   }
 
   /**
-   * A node that has had a configuration is no new cluster. The term is lost, so any CIB of another
-   * node wins.
+   * Falls back to the newest configuration of the history, since this is no new cluster. The term
+   * is lost, so any CIB of another node wins.
    */
   private static StoredCib restored(RoleContext context, CibHistory history) {
     Optional<Cib> last = history.newest();

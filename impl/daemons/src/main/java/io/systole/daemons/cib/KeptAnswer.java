@@ -22,10 +22,10 @@ final class KeptAnswer {
   /** The CIB has to be unchanged for this time, so a recovery is not slowed down. */
   private static final Duration CALM = Duration.ofSeconds(5);
 
-  /** Rules depend on the time, so a question renews an older answer. */
+  /** The age at which a request renews the answer, because rules depend on the time. */
   private static final Duration FRESH = Duration.ofMinutes(1);
 
-  /** The work ends if nobody has asked for this time. */
+  /** The answer is no longer kept current if no request has come for this long. */
   private static final Duration INTEREST = Duration.ofDays(7);
 
   private static final int PAUSE_PER_WORK = 9;

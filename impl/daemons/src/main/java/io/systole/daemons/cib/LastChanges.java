@@ -16,11 +16,13 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Finds out what has become of a client's last change of the configuration, if a new view came
- * before its acknowledgement. A later term begins with the configuration before the change, with
- * the one after it, or with a third. That is final when a quorum has stored the term.
+ * Finds the outcome of a client's last change of the configuration, if a new view came before its
+ * acknowledgement. A later term begins with the configuration from before the change, from after
+ * the change, or with a third configuration. The outcome is final when a quorum has stored the
+ * term.
  *
- * <p>For the loop of the CIB manager alone. It holds one change and one question per connection.
+ * <p>Only the loop of the CIB manager may use this. It holds one change and one query per
+ * connection.
  */
 final class LastChanges {
 
@@ -51,7 +53,7 @@ final class LastChanges {
     }
   }
 
-  /** The client has gone, or has another change. */
+  /** Forgets the last change of a client that has disconnected or sent another change. */
   void forget(Peer client) {
     changes.remove(client.number());
     giveUp(Optional.ofNullable(questions.remove(client.number())));

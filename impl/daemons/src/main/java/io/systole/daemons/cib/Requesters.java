@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Identifies the sender of a request by its system account. */
 final class Requesters {
 
-  /** The cluster's own user, by Pacemaker's convention: what the daemons do is done by it. */
+  /** The user as which the daemons act, by Pacemaker's convention. */
   private static final CibUser CLUSTER = CibUser.of("hacluster", ImmutableSortedSet.of());
 
   private final String own;
@@ -29,8 +29,8 @@ final class Requesters {
   }
 
   /**
-   * Asks the system for the groups that {@link #of} needs, which may take time. Nobody else's
-   * groups are asked for than those of users whom the lists may restrict.
+   * Looks up the groups that {@link #of} needs, which may be slow. Only users that the access
+   * control lists may restrict are looked up.
    */
   void prepare(IpcRequest request) {
     CibUser peer = peer(request);
@@ -44,10 +44,10 @@ final class Requesters {
   }
 
   /**
-   * The user of a request: the peer's, or the one that a free peer names.
+   * The user of a request: the peer's user, or the user that an unrestricted peer names.
    *
-   * @throws IpcException if the peer names another user and may not, or if the lists need groups
-   *     that nobody knows
+   * @throws IpcException if a restricted peer names another user, or if the access control lists
+   *     need groups that are unknown
    */
   CibUser of(IpcRequest request, Cib cib) throws IpcException {
     CibUser peer = peer(request);
@@ -75,7 +75,7 @@ final class Requesters {
   }
 
   private CibUser known(String name, String effective, Cib cib) throws IpcException {
-    // While the lists are off, nobody needs to know the groups.
+    // While the access control lists are off, unknown groups are no error.
     boolean needed = ClusterOptions.withoutRules(cib.root()).flag(ClusterOption.ENABLE_ACL);
     return needed
         ? SystemGroups.user(name, effective, cib, memberships.last(name))

@@ -17,8 +17,8 @@ import java.util.concurrent.Semaphore;
 import java.util.logging.Level;
 
 /**
- * Answers the questions of users with access lists beside the event loop, one at a time. Those that
- * wait for agents run side by side, so that they delay no other.
+ * Answers the questions of users with access lists outside the event loop, one at a time. Questions
+ * that wait for agents run in parallel, so that they delay no other question.
  */
 final class RestrictedQuestions implements AutoCloseable {
 
@@ -47,7 +47,7 @@ final class RestrictedQuestions implements AutoCloseable {
           try {
             request.reply(CibQuestions.service().answer(question, cib, user, controller));
           } catch (RuntimeException | StackOverflowError | LinkageError e) {
-            // The exception may quote hidden values.
+            // The exception may quote hidden values, so the client does not receive it.
             context.log().log(Level.SEVERE, "a question failed: " + e, e);
             request.fail(
                 new IpcError(

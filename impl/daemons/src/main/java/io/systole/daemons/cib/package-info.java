@@ -1,4 +1,4 @@
-/** The CIB manager: the shell round a replica of the CIB. */
+/** The CIB manager: the shell around a replica of the CIB. */
 @NullMarked
 package io.systole.daemons.cib;
 

@@ -28,11 +28,11 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 
-/** Answers {@code <command>}. A caller that is declined starts a process of its own. */
+/** Runs commands inside a daemon. If it declines, the caller starts its own process. */
 public final class CommandHost {
   private static final int MAX_RUNNING = 8;
 
-  /** Only queries print more, and their caller can repeat them. */
+  /** A command with more output is declined. Only queries print more, and can be repeated. */
   private static final int MAX_OUTPUT_BYTES = 4 << 20;
 
   private static final int INTERNAL_ERROR = 70;
@@ -92,8 +92,9 @@ public final class CommandHost {
   }
 
   /**
-   * Writing and parsing a large CIB is most of a command's time. Unusual characters still take the
-   * socket, since only writing replaces those that XML cannot carry.
+   * Returns the in-memory route to the CIB manager: writing and parsing a large CIB is most of a
+   * command's time. Calls with unusual characters still use the socket, since only writing replaces
+   * the characters that XML cannot carry.
    */
   private ImmutableMap<Path, IpcServer> neighbours(Element call) {
     boolean plain =
@@ -123,8 +124,8 @@ public final class CommandHost {
   }
 
   /**
-   * Runs a command on a copy of the caller's file. After a failure the caller repeats it, so that
-   * the message names its own file.
+   * Runs a command on a copy of the caller's CIB file. A failed command is declined, so that the
+   * caller runs it again and the error names the caller's file.
    */
   private Element answerFrom(Element cib, Element call, ImmutableMap<String, String> environment) {
     try {
@@ -167,7 +168,7 @@ public final class CommandHost {
         : ran(status.getAsInt(), out.toByteArray(), err.toByteArray());
   }
 
-  /** Whether a process of the caller's own would run this build and ask this node. */
+  /** Whether a process that the caller starts would run this build and address this node. */
   private boolean isOurs(ImmutableMap<String, String> environment) {
     return context
             .configuration()

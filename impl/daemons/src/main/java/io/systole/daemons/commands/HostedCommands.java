@@ -6,8 +6,8 @@ import java.io.PrintStream;
 import java.util.OptionalInt;
 
 /**
- * Command line tools that can run inside a daemon, where they need no start of a JVM. The tools
- * provide it as a service. Source: ADR 24.
+ * Command line tools that can run inside a daemon, which saves the start of a JVM. The module of
+ * the tools provides this interface as a service. Source: ADR 24.
  */
 public interface HostedCommands {
   /** The variable with the path of a copy, which a command reads in place of {@code CIB_file}. */

@@ -8,10 +8,10 @@ import io.systole.cib.alerts.AlertCall;
 import io.systole.cib.secrets.SecretRule;
 import io.systole.xml.Element;
 
-/** The results of alert agents as elements. */
+/** Builds the XML elements that report the results of alert agents. */
 final class AlertMessages {
 
-  /** Characters of each output of an agent that are kept with its result, from the end. */
+  /** How many trailing characters of each output of an agent are kept with its result. */
   private static final int KEPT_OUTPUT = 4096;
 
   private static final int MAX_LAST_LINE = 1000;

@@ -27,21 +27,21 @@ import java.util.function.Consumer;
 import java.util.logging.Logger;
 
 /**
- * Runs alert agents side by side and keeps their last results. Each alert has places of its own, so
- * that one whose agent hangs does not hold up the others. For the event loop alone.
+ * Runs alert agents in parallel and keeps their last results. Each alert has its own queue and
+ * limit, so that a hanging agent delays no other alert. Only the event loop may use this.
  */
 final class AlertRuns implements AutoCloseable {
 
-  /** Agents of one alert that run at the same time. */
+  /** The most agents of one alert that run at the same time. */
   static final int MAX_RUNNING = 32;
 
-  /** Calls of one alert that wait; further ones are given up. */
+  /** The most calls of one alert that may wait. Further calls are dropped. */
   static final int MAX_WAITING = 1000;
 
-  /** Alerts and recipients whose last result is kept. */
+  /** The most pairs of alert and recipient whose last result is kept. */
   private static final int MAX_RESULTS = 1000;
 
-  /** How long agents may go on when the controller ends, which has 5 seconds for all. */
+  /** How long closing waits for running agents. The controller's whole stop has 5 seconds. */
   private static final Duration LAST_WAIT = Duration.ofSeconds(3);
 
   private final Starter agents;
@@ -73,7 +73,7 @@ final class AlertRuns implements AutoCloseable {
 
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
-    /** By the numbers of the calls. */
+    /** The running calls, by sequence number. */
     private final Map<Long, CompletableFuture<AgentResult>> running = new HashMap<>();
   }
 
@@ -152,7 +152,7 @@ final class AlertRuns implements AutoCloseable {
     call.ended().accept(result);
   }
 
-  /** Begins no more calls, and lets those end that run. */
+  /** Drops the waiting calls, and waits briefly for the running calls to end. */
   @Override
   public void close() {
     closed = true;

@@ -20,8 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Calls the alert agents of this node. Each node reports what its own executor did, and all that it
- * sees of nodes and fencing; the DC alone reports attributes, since it writes them into the CIB.
+ * Calls the alert agents of this node. Each node reports the operations of its own executor, and
+ * all node and fencing events that it sees. Only the DC reports attributes, since it writes them
+ * into the CIB.
  */
 final class AlertSender implements AutoCloseable {
 
@@ -36,11 +37,11 @@ final class AlertSender implements AutoCloseable {
             context.platform().agents()::alert, context.loop(), context.log(), context.build());
   }
 
-  /** The controller has taken a step. */
+  /** Sends the node and attribute alerts that a step of the controller causes. */
   void stepped(
       ControllerState before, ControllerEvent event, ControllerState after, NodeList listed) {
     switch (event) {
-      // The nodes of a controller's first view were there before it.
+      // The nodes of the controller's first view were there earlier, so they cause no alert.
       case ControllerEvent.ViewChanged changed ->
           AlertEvents.nodes(
                   before.join().view().orElse(changed.view()).nodes(),

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /** The controller's connection to the attribute manager. */
 final class AttributesClient implements DaemonLink.Course, AutoCloseable {
 
-  /** Changes that wait for the attribute manager to come back; the oldest are given up first. */
+  /** The most changes that wait for an absent attribute manager. The oldest are dropped first. */
   private static final int MAX_HELD = 1024;
 
   private final DaemonLink link;

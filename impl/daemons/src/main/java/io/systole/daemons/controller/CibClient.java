@@ -27,7 +27,7 @@ import java.util.Optional;
 /** The controller's connection to the CIB manager. */
 final class CibClient implements DaemonLink.Course, AutoCloseable {
 
-  /** Answers after which the same change would be refused again. */
+  /** The error codes after which the same change would be refused again. */
   private static final ImmutableSet<String> FINAL =
       ImmutableSet.of("stale-epoch", "no-quorum", "awaits-fencing", "cant-store", "bad-request");
 
@@ -115,7 +115,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
     link.report(new ControllerEvent.CibChanged(cib, link.nowSeconds()));
   }
 
-  /** A patchset that does not give the manager's CIB counts as a lost connection. */
+  /** Applies a patchset. A result that differs from the manager's CIB counts as a disconnect. */
   private void patched(Cib cib, Element event) {
     String fault;
     try {
@@ -173,7 +173,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
     }
   }
 
-  /** A view's id as {@link ViewId#toString} writes it. */
+  /** Parses a view's id as {@link ViewId#toString} writes it. */
   private static Optional<ViewId> view(String text) {
     int at = text.indexOf('@');
     if (at < 0) {
@@ -208,7 +208,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
         });
   }
 
-  /** Sends a change that is not the machine's. */
+  /** Sends a change that comes from the shell, not from the controller's machine. */
   void change(Element request, Runnable accepted, Runnable refused) {
     link.ask(
         request,

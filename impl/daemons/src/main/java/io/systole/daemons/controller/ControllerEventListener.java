@@ -3,7 +3,7 @@ package io.systole.daemons.controller;
 import io.systole.kernel.Cause;
 import io.systole.protocol.controller.ControllerEvent;
 
-/** Takes what happens to the controller, on its event loop. */
+/** Receives the controller's events, on its event loop. */
 @FunctionalInterface
 interface ControllerEventListener {
 

@@ -27,8 +27,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The controller's place in the groups {@code controller} and {@code epoch}. A controller that is
- * cut off from them ends, and begins anew: what it knew of the cluster may be wrong by now.
+ * The controller's membership in the groups {@code controller} and {@code epoch}. A controller that
+ * is cut off from the groups ends and is restarted, because its picture of the cluster may be
+ * stale.
  */
 final class ControllerGroups implements AutoCloseable {
 
@@ -87,7 +88,7 @@ final class ControllerGroups implements AutoCloseable {
     confirmations.confirm(handler);
   }
 
-  /** Begins to join. */
+  /** Joins the groups; after a pause, if this controller was a member before. */
   void join() {
     if (engine.isEmpty()) {
       open();
@@ -212,7 +213,7 @@ final class ControllerGroups implements AutoCloseable {
         return;
       }
       if (EpochMessage.isRepeated(message)) {
-        // A controller that comes late learns the epoch by the election.
+        // Ignore a repeated epoch: a late controller learns the epoch from the election.
         return;
       }
       try {

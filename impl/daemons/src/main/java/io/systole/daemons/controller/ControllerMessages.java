@@ -40,7 +40,7 @@ final class ControllerMessages {
     return told.build();
   }
 
-  /** The event that has the node's supervisor end all at once. */
+  /** The event that makes the supervisor end everything on this node at once. */
   static Element ownFencing(ControllerEffect.StopAtOnce stop) {
     return Element.of(
         "own-fencing", "reaction", stop.panic() ? "panic" : "stop", "reason", stop.reason());

@@ -68,7 +68,7 @@ final class ControllerShell implements AutoCloseable {
   /** The event about this node's own fencing, kept for later subscribers. */
   private Optional<Element> ownFencing = Optional.empty();
 
-  /** Events that come about while effects are carried out: they are taken after them. */
+  /** Events that arise while effects are carried out. They are handled after those effects. */
   private final Deque<Happening> happenings = new ArrayDeque<>();
 
   private boolean stepping;
@@ -126,7 +126,7 @@ final class ControllerShell implements AutoCloseable {
     services.open();
   }
 
-  /** Node and incarnation, as the first two groups of the UUID in a transition key. */
+  /** Hashes node and incarnation into the first two groups of a transition key's UUID. */
   private static String uuid(RoleContext context) {
     String digest =
         Element.of(
@@ -298,7 +298,7 @@ final class ControllerShell implements AutoCloseable {
     left();
   }
 
-  /** The others see this node go at once, rather than when its daemons have been stopped. */
+  /** Leaves the groups now, so that peers need not wait for the daemons to stop. */
   private void left() {
     groups.close();
     leaving.forEach(request -> request.reply(Element.of("left")));

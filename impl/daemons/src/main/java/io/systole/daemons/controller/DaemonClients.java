@@ -2,7 +2,7 @@ package io.systole.daemons.controller;
 
 import io.systole.daemons.runtime.RoleContext;
 
-/** The controller's conversations with the other daemons of its node. */
+/** The controller's connections to the other daemons of its node. */
 final class DaemonClients implements AutoCloseable {
 
   private final CibClient cib;

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The connection to one of the node's daemons. What was asked and not answered when it is lost is
- * answered by nothing but the loss: the machine asks again when the daemon is back.
+ * The connection to one of the node's daemons. If it is lost, pending requests get no reply. Only
+ * the loss is reported, and the machine asks again when the daemon is back.
  */
 final class DaemonLink implements AutoCloseable {
 
@@ -97,7 +97,7 @@ final class DaemonLink implements AutoCloseable {
     heard.from(role(), event);
   }
 
-  /** The daemon is ready to be asked. */
+  /** Reports to the machine that the daemon is ready for requests. */
   void ready() {
     report(new ControllerEvent.Connected(service));
   }
@@ -146,8 +146,8 @@ final class DaemonLink implements AutoCloseable {
   }
 
   /**
-   * A daemon may know an epoch that all controllers have lost. It would refuse their orders for
-   * ever, unless they open a greater one.
+   * Reports the daemon's epoch after a refusal. The daemon may know an epoch that all controllers
+   * have lost, and would refuse all orders until a greater epoch is opened.
    */
   private void learnEpoch(Element refused, Element question) {
     ask(
@@ -165,14 +165,14 @@ final class DaemonLink implements AutoCloseable {
         reason -> warn(role() + " did not return its epoch: " + reason.error()));
   }
 
-  /** Asks for something whose refusal is only worth a line in the log. */
+  /** Sends a request whose refusal is only logged. */
   void ask(Element request) {
     ask(
         request,
         _ -> {},
         reason -> {
           String refusal = role() + " refused <" + request.name() + ">: " + reason.error();
-          // An epoch that opens overtakes requests in most joins; they are made again under it.
+          // A stale epoch is common in a join. The request is repeated under the new epoch.
           if (isStale(reason)) {
             log(refusal);
           } else {
@@ -185,7 +185,7 @@ final class DaemonLink implements AutoCloseable {
     return reason.error().code().equals("stale-epoch");
   }
 
-  /** A request under an epoch. */
+  /** Begins a request element that carries an epoch. */
   static Element.Builder under(Epoch epoch, String request) {
     Element.Builder builder = Element.builder(request);
     EpochCodec.write(epoch, "epoch", "coordinator", builder);

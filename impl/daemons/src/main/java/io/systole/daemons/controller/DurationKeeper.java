@@ -43,32 +43,32 @@ import java.util.stream.Stream;
 final class DurationKeeper implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(3);
 
-  /** Of the calls without a result. The oldest one is not measured. */
+  /** The most calls without a result that are tracked. Beyond that, the oldest is dropped. */
   private static final int MAX_OPEN = 4096;
 
-  /** A smaller difference is not worth a write, nor is one below a tenth. */
+  /** A duration is rewritten only if it changes by more than this and by over a tenth. */
   private static final long LEAST_CHANGE_MILLIS = 50;
 
   private final RoleContext context;
   private final CibClient manager;
 
-  /** By transition key, or by the target of a fencing. */
+  /** The running calls, by transition key or by the target of a fencing. */
   private final Map<Object, Begun> open = new LinkedHashMap<>();
 
   private final Map<Key, Long> measured = new HashMap<>();
   private final Map<String, Use> devices = new HashMap<>();
 
-  /** The deleted resources that the stored section still names. A new one may have the id. */
+  /** Deleted resources that the stored section still names. A new resource may reuse the id. */
   private final Set<String> deleted = new HashSet<>();
 
   private Optional<Fenced> fenced = Optional.empty();
   private Optional<EventLoop.Timer> write = Optional.empty();
   private Cib cib = Cib.empty();
 
-  /** The CIB manager refuses a write while a node joins. The next change of the CIB renews it. */
+  /** Whether the last write was refused, as during a join. The next CIB change retries it. */
   private boolean refused;
 
-  /** The time of its last change, for its rules. */
+  /** The time of the CIB's last change, for evaluating its rules. */
   private long cibSeconds;
 
   private record Begun(Key task, Duration at) {}
@@ -85,7 +85,7 @@ final class DurationKeeper implements AutoCloseable {
       case ControllerEffect.Execute order ->
           begin(order.key(), Key.of(order.operation()), Duration.ZERO);
       case ControllerEffect.Fence fence when !fence.action().equals("on") -> {
-        // A plan takes an early fencing over.
+        // A plan may take over an early fencing. The earlier start time then counts.
         if (!open.containsKey(fence.target())) {
           begin(fence.target(), Key.FENCING, fence.delay());
         }
@@ -115,14 +115,14 @@ final class DurationKeeper implements AutoCloseable {
           end(ended.target())
               .filter(_ -> ended.succeeded())
               .ifPresent(begun -> fenced = Optional.of(new Fenced(ended.target(), since(begun))));
-      // A confirmation by hand shows nothing about a device.
+      // A manual confirmation is no measurement of a fence device.
       case ControllerEvent.ConfirmedOff(NodeName target) -> open.remove(target);
       case ControllerEvent.Disconnected _ -> open.clear();
       default -> {}
     }
   }
 
-  /** Takes the fencer's event for the end of a fencing. It names the devices of this node. */
+  /** Records the devices that this node has used, from the fencer's event for a fencing. */
   void fenced(Element result) {
     Long seconds = Longs.tryParse(result.attribute("finished", ""));
     if (seconds != null) {
@@ -136,7 +136,7 @@ final class DurationKeeper implements AutoCloseable {
     write.ifPresent(EventLoop.Timer::cancel);
   }
 
-  /** The histories have the durations of monitors. */
+  /** Starts to time a call. Monitors are skipped: the histories have their durations. */
   private void begin(Object key, Key task, Duration delay) {
     if (Task.of(task.action()) != Task.MONITOR) {
       open.put(key, new Begun(task, context.platform().elapsed().plus(delay)));
@@ -239,7 +239,7 @@ final class DurationKeeper implements AutoCloseable {
     return Math.max(0, one.took().minus(delay).toMillis());
   }
 
-  /** The parts of a bundle have its id, and an ending. */
+  /** Whether the id is configured. The id of a bundle's part is the bundle's id plus a suffix. */
   private static boolean isConfigured(String id, Set<String> primitives, Set<String> bundles) {
     return id.equals(Key.FENCING.resource())
         || primitives.contains(id)

@@ -30,13 +30,13 @@ import java.util.Set;
  */
 final class EventRecorder implements AutoCloseable {
 
-  /** The most notifications under way whose rounds are remembered. */
+  /** The most running notifications whose round, such as {@code pre-start}, is remembered. */
   private static final int MAX_ROUNDS = 1000;
 
-  /** So many nodes copy all results, so that each result is in two journals. */
+  /** The number of nodes that copy all results, so that each result is in two journals. */
   private static final int COPYING_NODES = 2;
 
-  /** A node that returns receives older results. The other nodes have recorded them. */
+  /** Older results, which a returning node receives, are skipped: other nodes recorded them. */
   private static final int MAX_FENCING_AGE_SECONDS = 60;
 
   private final RoleContext context;
@@ -140,7 +140,7 @@ final class EventRecorder implements AutoCloseable {
     run.close();
   }
 
-  /** The result of a notification does not name its round. */
+  /** Remembers a notification's round, such as {@code pre-start}, which its result lacks. */
   private void noteRound(ControllerEffect.Execute execute) {
     execute
         .operation()

@@ -20,10 +20,10 @@ import java.util.Set;
 /** The controller's connection to the executor. */
 final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
 
-  /** The most clean-ups that wait for an executor; the failures of further ones come back. */
+  /** The most unconfirmed clean-ups that are kept. Failures of further clean-ups can come back. */
   private static final int MAX_UNCONFIRMED = 10_000;
 
-  /** Clean-ups that no executor has confirmed. The next one receives them before all else. */
+  /** Clean-ups that no executor has confirmed. They are sent first on the next connection. */
   private final Set<Element> unconfirmed = new LinkedHashSet<>();
 
   private final NodeName self;
@@ -80,7 +80,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
   @Override
   public void event(Element body) {
     if (body.is("hiccup")) {
-      // No machine receives it, since it changes no decision.
+      // No machine receives a hiccup, since a hiccup changes no decision.
       hiccups.reported(body);
       events.hiccup(body);
       alerts.hiccup(body);
@@ -158,14 +158,14 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
     link.warn("the executor refused an order: " + reason.error());
     switch (reason.error().code()) {
       case "stale-epoch" -> {
-        // The next DC learns from the history that it has not begun.
+        // The next DC learns from the history that the operation has not begun.
       }
       case "stale-transition" -> link.report(new ControllerEvent.OrderOutdated(key));
       default -> link.report(new ControllerEvent.ExecuteRefused(key, reason.error().toString()));
     }
   }
 
-  /** The executor first drops the orders of earlier epochs that have not begun. */
+  /** Requests the history. The executor first drops the unstarted orders of earlier epochs. */
   void askHistory(Epoch epoch) {
     Element request =
         epoch.equals(StoredCib.BEFORE_ALL)

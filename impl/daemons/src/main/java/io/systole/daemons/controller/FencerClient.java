@@ -81,7 +81,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
               ? Optional.of(EpochCodec.read(body, "epoch", "coordinator"))
               : Optional.empty();
       NodeName target = EpochCodec.node(body, "target");
-      // This node's fencer also takes over the request of a DC that has itself fenced.
+      // Check the DC too: this fencer also takes over the request of a DC that fences itself.
       boolean own =
           isOfCluster(body)
               && body.attribute("client-node", "").equals(self.value())
@@ -111,7 +111,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
     }
   }
 
-  /** How often the node was fenced lately decides whether it may run anything when it is back. */
+  /** Fetches the target's recent fencings, which decide whether it may run resources again. */
   private void askForEarlier(NodeName target) {
     link.ask(
         Element.of("fence-history"),
@@ -122,7 +122,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
         reason -> link.warn("the fencer did not return its history: " + reason.error()));
   }
 
-  /** How long ago the cluster had the node brought down, for each time that this succeeded. */
+  /** The age of each successful fencing of the target that the cluster itself requested. */
   static ImmutableList<Duration> ages(Element history, NodeName target, long nowSeconds) {
     ImmutableList.Builder<Duration> ages = ImmutableList.builder();
     for (Element fenced : history.children("fenced")) {

@@ -28,7 +28,7 @@ final class HiccupKeeper implements AutoCloseable {
   /** The least time between two writes. A hanging disk troubles many operations at once. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /** The most entries of the status. The oldest ones give way. */
+  /** The most hiccups in the status. The oldest are removed first. */
   private static final int MAX_STORED = 1000;
 
   private final RoleContext context;
@@ -92,7 +92,7 @@ final class HiccupKeeper implements AutoCloseable {
     }
   }
 
-  /** The CIB manager refuses a write while a node joins. */
+  /** Ends a write, and queues refused hiccups again. Writes are refused while a node joins. */
   private void written(List<Hiccup> refused) {
     List<Hiccup> later = List.copyOf(unstored.values());
     unstored.clear();
@@ -102,7 +102,7 @@ final class HiccupKeeper implements AutoCloseable {
     pause = Optional.of(context.loop().after(PAUSE, "hiccups", this::store));
   }
 
-  /** A write that was reported as refused may have been applied. */
+  /** Whether the stored entry has the news already: a "refused" write may have been applied. */
   private static boolean has(Hiccup stored, Hiccup news) {
     return news.failures().isPresent() && last(stored).equals(last(news));
   }

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * On the DC: writes the constraint for each hold that a plan has stored as a duty. The status ends
- * with the last node, and the configuration does not.
+ * On the DC: writes the constraint for each hold of a failed primary that a plan has stored as a
+ * duty. Duties are in the status, which is lost with the last node; a constraint survives.
  *
  * <p>Spec: Holds!Writes.
  */
@@ -26,9 +26,7 @@ final class HoldKeeper implements AutoCloseable {
   /** The wait for an answer, and for the CIB that has the constraint. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
-  /**
-   * The wait after a refusal. A change of the CIB ends it, since quorum and fencings show there.
-   */
+  /** The wait after a refusal. A CIB change ends the wait, as it may show quorum or a fencing. */
   private static final Duration AFTER_REFUSAL = Duration.ofSeconds(30);
 
   private final RoleContext context;

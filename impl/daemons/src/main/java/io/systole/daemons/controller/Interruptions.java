@@ -39,7 +39,7 @@ final class Interruptions {
   private final List<String> bundles = new ArrayList<>();
   private Optional<Element> indexed = Optional.empty();
 
-  /** The results of one transition often meet the same CIB. */
+  /** Caches the state per CIB, since the results of one transition often see the same CIB. */
   private final LoadingCache<Cib, ClusterState> states =
       CacheBuilder.newBuilder()
           .weakKeys()
@@ -47,8 +47,8 @@ final class Interruptions {
           .build(CacheLoader.from(cib -> Services.present(cib.root())));
 
   /**
-   * The position of a primitive in the configuration. A plain one is needed by its service, and by
-   * no other.
+   * The position of a primitive in the configuration. A plain primitive is needed by its own
+   * service, and by no other service.
    */
   private record Place(String service, boolean plain, boolean fencing) {}
 
@@ -71,7 +71,7 @@ final class Interruptions {
   /**
    * The effect of losing a node.
    *
-   * @param gone all nodes that were lost together with it
+   * @param gone matches all nodes that were lost at the same time
    */
   static Loss ofNode(ClusterState cluster, String name, Predicate<String> gone) {
     Node node = cluster.node(name);
@@ -121,9 +121,9 @@ final class Interruptions {
   }
 
   /**
-   * The facts of an operation that decide on its effect.
+   * The facts of an operation that determine its effect.
    *
-   * @param node where it ran
+   * @param node the node on which the operation ran
    */
   record OperationOutcome(String resource, String node, String operation, boolean failed) {}
 
@@ -137,7 +137,7 @@ final class Interruptions {
       health = new ClusterHealth(cluster, lost);
     }
 
-    /** The loss of a replica interrupts nothing. */
+    /** The interruptions that the lost instances cause. An unpromoted replica causes none. */
     ImmutableList<Interruption> of(List<Resource> lost) {
       return withoutService(
           lost.stream()

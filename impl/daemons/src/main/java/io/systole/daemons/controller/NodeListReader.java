@@ -50,7 +50,7 @@ final class NodeListReader implements AutoCloseable {
     return last;
   }
 
-  /** The view decides which nodes of the list count. Only an unknown node needs the disk. */
+  /** Reports the list for a new view. Only an unknown node causes a read of corosync.conf. */
   void viewChanged(View view) {
     if (reloads) {
       if (!last.nodes().keySet().containsAll(view.nodes())) {

@@ -23,16 +23,16 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Turns the results of operations into events. A node that is off takes its journal along. So this
- * node also copies from the CIB each failure, and the end of each interruption that it has
- * recorded. Some nodes copy all results. For the journal's thread alone.
+ * Turns the results of operations into journal events. The journal of a node that is off cannot be
+ * read. So this node also copies from the CIB each failure, and the end of each interruption that
+ * it has recorded. Some nodes copy all results. Only the journal's thread may use this.
  */
 final class OperationEvents {
 
-  /** The most entries of each set. */
+  /** The most entries in each of the sets below. */
   private static final int MAX_REMEMBERED = 10_000;
 
-  /** A node that returns receives older results. */
+  /** Older results, such as a returning node receives, are not copied. */
   private static final int MAX_AGE_SECONDS = 60;
 
   private static final int ID_DIGITS = 12;
@@ -40,7 +40,7 @@ final class OperationEvents {
   private final String self;
   private final Interruptions interruptions;
 
-  /** Resources and nodes whose last operation failed. Their next good monitor is no routine. */
+  /** Resource and node of each last operation that failed. The next good monitor is recorded. */
   private final Set<List<String>> failing = new HashSet<>();
 
   private final Set<Missing> missing = remembered();
@@ -77,7 +77,7 @@ final class OperationEvents {
       return ended.status() != 0 || (code() != ended.expected() && !found);
     }
 
-    /** All results of a recurring monitor have one key. */
+    /** The call's id. The key is not enough, since all results of a recurring monitor share it. */
     String call() {
       String facts =
           String.join(
@@ -99,9 +99,9 @@ final class OperationEvents {
   }
 
   /**
-   * The event for a report of the executor, unless it is routine.
+   * The event for a report of the executor, unless the report is routine.
    *
-   * @param round of a notification
+   * @param round the round of a notification, such as {@code pre-start}
    */
   List<OperationEnded> executed(Cib known, Element result, String round) {
     return Report.of(result, self).filter(this::isNews).stream()
@@ -132,9 +132,9 @@ final class OperationEvents {
   }
 
   /**
-   * The results that are new in a CIB, and that this node's journal has to have.
+   * The results that are new in a CIB, and that this node's journal must record.
    *
-   * @param all whether this node copies all that are no routine
+   * @param all whether this node copies every result that is not routine
    */
   List<OperationEnded> copied(Cib before, Cib after, long nowSeconds, boolean all) {
     List<OperationEnded> copies = new ArrayList<>();
@@ -154,7 +154,7 @@ final class OperationEvents {
     return copies;
   }
 
-  /** This node has recorded these interruptions. */
+  /** Remembers the interruptions, so that their end is recorded too, and returns them. */
   ImmutableList<Interruption> follow(ImmutableList<Interruption> all) {
     all.forEach(one -> missing.add(new Missing(one.resource(), one.promoted())));
     return all;
@@ -173,7 +173,7 @@ final class OperationEvents {
     return report.ended.intervalMillis() > 0 && report.code() == report.ended.rc();
   }
 
-  /** A result of this node is new here if it came while the controller was away. */
+  /** Whether to copy a result. Own results are new only if the controller missed them. */
   private boolean isWanted(Report report, boolean all) {
     return !calls.contains(report.call())
         && (report.failed()
@@ -236,7 +236,7 @@ final class OperationEvents {
         report.failed() ? lastOutput(report.xml) : "");
   }
 
-  /** The executor bounds standard error and hides its secrets. It hides none in standard output. */
+  /** Returns only standard error: the executor hides secrets there, not in standard output. */
   private static String lastOutput(Element result) {
     return result
         .child("errors")
@@ -264,7 +264,7 @@ final class OperationEvents {
     return state.at("lrm", "lrm_resources").orElseGet(() -> Element.of("lrm_resources"));
   }
 
-  /** Passes on each child that differs from its namesake, or from an empty one. */
+  /** Passes each new or changed child to {@code pair}, with its old form or an empty element. */
   private static void changed(Element before, Element after, BiConsumer<Element, Element> pair) {
     if (before.equals(after)) {
       return;

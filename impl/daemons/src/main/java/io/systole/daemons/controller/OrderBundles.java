@@ -11,17 +11,18 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Sends the many orders of one turn in few messages. Each message makes Corosync's token circle,
- * which costs all nodes more than the order itself.
+ * Bundles the orders of one turn of the event loop into few messages. Each message makes Corosync's
+ * token circle, which costs all nodes more than the order itself.
  *
  * <p>Earlier releases know no bundles. So each controller marks its other messages, and orders are
- * bundled only if all members have sent that mark in the present view. For the event loop.
+ * bundled only if all members have sent that mark in the present view. Only the event loop may use
+ * this.
  */
 final class OrderBundles {
 
   private static final int MAX_ORDERS = 64;
 
-  /** The notifications of a large clone make long orders. */
+  /** The size at which a bundle is sent. The notifications of a large clone make long orders. */
   private static final int MAX_CHARACTERS = 256 << 10;
 
   private static final String BUNDLE = "orders";
@@ -51,7 +52,7 @@ final class OrderBundles {
     }
   }
 
-  /** Sends any other message, behind the orders that wait. */
+  /** Sends a message that is not an order, after the waiting orders. */
   void send(Element message) {
     flush();
     group.accept(message.with(MARK, "true"));
@@ -71,7 +72,7 @@ final class OrderBundles {
     unmarked.addAll(members);
   }
 
-  /** Takes note of a message of the group, and returns the messages that it stands for. */
+  /** Notes the sender's mark, and returns the orders of a bundle, or else the message itself. */
   List<Element> received(NodeName sender, Element message) {
     if (message.has(MARK)) {
       unmarked.remove(sender);

@@ -13,17 +13,19 @@ import java.util.Optional;
 
 /**
  * Writes the {@link StartState} of this node, as an administrator would. The change is sent before
- * the node's history, without which the join does not end. So the DC never plans without it, unless
- * the cluster takes no changes at that time; then it is sent again with each later proposal.
+ * the node's history, without which the join does not end. So the DC never plans without the start
+ * state, unless the cluster refuses changes then; the change is then sent again with each later
+ * proposal.
  *
- * <p>Only a node whose executor knows no resource has just started. So the restart of a daemon and
- * an update in place move nothing. Nor does a start in maintenance mode, as in a takeover.
+ * <p>The state is written only if the executor knows no resource, so the node has just started.
+ * Thus a daemon's restart or an update in place moves nothing. Nor does a start in maintenance
+ * mode, as in a takeover.
  */
 final class OwnStartState {
   private final RoleContext context;
   private final CibClient manager;
 
-  /** The value of {@code standby} that the CIB has yet to take. */
+  /** The value of {@code standby} that is still to be written to the CIB. */
   private Optional<String> wanted;
 
   private boolean historyKnown;
@@ -37,7 +39,7 @@ final class OwnStartState {
             .flatMap(state -> StartState.standby(context.node().value(), state, context.log()));
   }
 
-  /** Call it before the machine takes the event. */
+  /** Call this before the machine handles the event. */
   void received(ControllerEvent event) {
     if (event instanceof ControllerEvent.HistoryTold told && !historyKnown) {
       historyKnown = true;
@@ -50,7 +52,7 @@ final class OwnStartState {
     }
   }
 
-  /** Call it before each proposal. The CIB is then that of the cluster. */
+  /** Call this before each proposal, when the local CIB is known to be the cluster's CIB. */
   void beforeProposal(Cib cib) {
     if (wanted.isEmpty() || sent || !historyKnown) {
       return;
@@ -74,7 +76,7 @@ final class OwnStartState {
         () -> sent = false);
   }
 
-  /** Empty while another node has this one's id. The DC then lists it under a free one. */
+  /** This node's entry. Empty while another node has its id, until the DC assigns a free id. */
   private Optional<Element> entry(Cib cib) {
     String name = context.node().value();
     return cib.nodes().stream()

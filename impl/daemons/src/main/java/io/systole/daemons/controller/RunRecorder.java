@@ -21,12 +21,12 @@ import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 
 /**
- * Records the start of this node, and whether it had stopped in order. Nobody else can record the
- * loss of the last node. For the event loop alone.
+ * Records the start of this node, and whether its last run had stopped cleanly. No other node can
+ * record the loss of the last node. Only the event loop may use this.
  */
 final class RunRecorder implements AutoCloseable {
 
-  /** The time of a loss of power is known to this precision. */
+  /** How often the run mark is renewed, and so the precision of a power loss's time. */
   private static final Duration RENEWAL = Duration.ofSeconds(30);
 
   private final RoleContext context;
@@ -36,12 +36,12 @@ final class RunRecorder implements AutoCloseable {
   private final Optional<EventLoop.Timer> renewal;
   private Cib cib = Cib.empty();
 
-  /** Present after a loss, until the event is complete. */
+  /** The last run, if it ended uncleanly. Cleared when the start event is complete. */
   private Optional<ClusterEvent.LastRun> lost = Optional.empty();
 
   private boolean namedServices;
 
-  /** The term of the CIB that this node had stored, and the step that waits for it. */
+  /** The term of the CIB that this node had stored. {@code withTerm} waits for it. */
   private OptionalLong term = OptionalLong.empty();
 
   private LongConsumer withTerm = _ -> {};
@@ -61,7 +61,7 @@ final class RunRecorder implements AutoCloseable {
     }
   }
 
-  /** The event is recorded again with each fact that the CIB adds. All records have one id. */
+  /** Records the start event again with each fact that the CIB adds, under the same id. */
   void cibChanged(Cib changed) {
     cib = changed;
     if (lost.isEmpty()) {
@@ -85,7 +85,7 @@ final class RunRecorder implements AutoCloseable {
     }
   }
 
-  /** A loss from here on interrupts only what was to stop anyway. */
+  /** Removes the run mark: from now on, a loss interrupts only resources that stop anyway. */
   void stopping() {
     journal.mark().ifPresent(RunMark::remove);
   }
@@ -121,7 +121,7 @@ final class RunRecorder implements AutoCloseable {
     cibChanged(cib);
   }
 
-  /** The status is never stored, so a result from before this start has survived in a node. */
+  /** The nodes that kept running. The status is not on disk, so older results prove that. */
   private ImmutableList<String> survivors(Cib found) {
     return NodeState.in(found.status()).stream()
         .filter(state -> state.element().descendants().anyMatch(this::isEarlierResult))

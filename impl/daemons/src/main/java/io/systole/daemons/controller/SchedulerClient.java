@@ -53,7 +53,7 @@ final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
     }
   }
 
-  /** Sends what has changed since the last question, or else all. */
+  /** Sends the scheduler the changes since the last request, or else the whole CIB. */
   private void ask(long number, Cib cib, SharedFailureAges ages) {
     long now = link.nowSeconds();
     Optional<Cib> before = sent;

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Keeps the ages of the failures on all controllers, so that they outlast the DC and its scheduler.
- * The DC sends them when a plan has other failures, and each member when a node joins. A controller
- * counts on by its own clock that never jumps.
+ * Keeps the ages of failures on all controllers, so that the ages outlast the DC and its scheduler.
+ * The DC sends the ages when the set of failures in a plan changes. Each member sends them when a
+ * node joins. A controller advances the ages by its own monotonic clock.
  */
 final class SharedFailureAges {
 
@@ -62,7 +62,7 @@ final class SharedFailureAges {
     members = now;
   }
 
-  /** Sees each message of the group. */
+  /** Must be called for each message of the group. */
   void delivered(NodeName sender, Element message) {
     if (sender.equals(self) || !message.is(ViewConfirmations.ECHO)) {
       return;

@@ -23,7 +23,8 @@ final class SignsOfLife {
   private Signs.State state = Signs.State.INITIAL;
 
   /**
-   * @param pingTimeout after which a supervisor replaces a controller; it gets the first chance
+   * @param pingTimeout the time after which a supervisor replaces a silent controller; peers wait
+   *     longer
    */
   SignsOfLife(
       NodeName self, Duration pingTimeout, Consumer<Element> multicast, Consumer<NodeName> silent) {
@@ -43,7 +44,7 @@ final class SignsOfLife {
     step(new Signs.MembersChanged(members));
   }
 
-  /** Sees each message of the group. */
+  /** Must be called for each message of the group. */
   void delivered(NodeName sender, Element message) {
     step(
         new Signs.MessageDelivered(

@@ -6,19 +6,19 @@ import io.systole.xml.Element;
 import java.time.Duration;
 
 /**
- * Treats a daemon that keeps its connection and answers nothing as lost. The controller then stands
- * aside, which its peers see. The supervisor replaces such a daemon earlier, if it works itself.
+ * Treats a daemon that keeps its connection but answers nothing as lost. The controller then stands
+ * aside, which its peers see. A working supervisor replaces the daemon earlier.
  *
- * <p>Time is counted in looks, so that a controller that was paused finds nobody silent.
+ * <p>Time is counted in timer ticks, so that a paused controller does not blame the daemon.
  */
 final class SilenceWatch implements AutoCloseable {
-  /** Two looks take a {@code ping-timeout}. */
+  /** The ticks to wait for an answer. Two ticks take one {@code ping-timeout}. */
   private static final int PATIENCE = 3;
 
   private final DaemonLink link;
   private final EventLoop.Timer timer;
 
-  /** Looks since the last answer. The first one sends the ping. */
+  /** The ticks since the last answer. The first tick sends the ping. */
   private int looks;
 
   SilenceWatch(RoleContext context, DaemonLink link) {
@@ -27,7 +27,7 @@ final class SilenceWatch implements AutoCloseable {
     this.timer = context.loop().every(period, "silence of " + link.role(), this::look);
   }
 
-  /** A ping on an earlier connection has no answer. */
+  /** Restarts the count. A new connection needs this, as an earlier ping gets no answer. */
   void reset() {
     looks = 0;
   }

@@ -17,8 +17,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The votes on stable storage. The file lies beside the stored CIB, so that whoever removes the one
- * removes the other. A node without the file has moved no vote.
+ * The votes on stable storage. The file lies beside the stored CIB, so that both are removed
+ * together. A node without the file has handed over no vote.
  */
 final class VoteFile implements AutoCloseable {
 
@@ -32,7 +32,7 @@ final class VoteFile implements AutoCloseable {
   /** Most clusters never store votes, and need no thread for it. */
   private Optional<Platform.Worker> thread = Optional.empty();
 
-  /** For the loop alone: a full disk is logged when it is met, and not at each attempt. */
+  /** Whether the last write failed, so that a lasting failure is logged once. Loop only. */
   private boolean failing;
 
   VoteFile(RoleContext context) {
@@ -51,7 +51,7 @@ final class VoteFile implements AutoCloseable {
       if (!stored.is(VotesCodec.VOTES) || !stored.attribute("format", "").equals(FORMAT)) {
         throw new IOException("it is not <votes> of format " + FORMAT);
       }
-      // A process that was killed may have left a move that a loss of power would undo.
+      // A killed process may have left an unsynced rename, which a power loss would undo.
       files.syncFolder();
       return Optional.of(VotesCodec.read(stored));
     } catch (IOException | XmlException | IllegalArgumentException e) {

@@ -20,7 +20,7 @@ final class WatchList {
   private long readAtSeconds;
   private ImmutableSortedSet<String> wanted = ImmutableSortedSet.of();
 
-  /** The executor's list; empty if it has one from an earlier controller. */
+  /** The list that the executor has; empty if an earlier controller sent it, so it is unknown. */
   private Optional<ImmutableSortedSet<String>> sent = Optional.of(wanted);
 
   WatchList(DaemonLink executor) {
@@ -42,7 +42,7 @@ final class WatchList {
     }
   }
 
-  /** An executor has answered the subscription, and has said whether it has a list. */
+  /** Called after the subscription, whose reply shows whether the executor has a list. */
   void connected(boolean hasList) {
     sent = hasList ? Optional.empty() : Optional.of(ImmutableSortedSet.of());
     send();
@@ -57,7 +57,7 @@ final class WatchList {
     }
   }
 
-  /** Passes the questions of any node for the executor to it, and other questions on. */
+  /** Sends questions about watches and traces to the executor, and the rest to {@code others}. */
   Inquiries.Answerer before(Inquiries.Answerer others) {
     return (question, receiver) -> {
       if (!question.is("watches") && !question.is("agent-trace")) {

@@ -1,4 +1,4 @@
-/** The controller: the shell round all that a node's controller decides. */
+/** The controller: the shell around the machines that make a node's decisions. */
 @NullMarked
 package io.systole.daemons.controller;
 

@@ -48,7 +48,7 @@ final class AdministrationRequests implements AutoCloseable {
                 });
   }
 
-  /** Answers a request if it is one of these, and returns whether it is. */
+  /** Answers the request if it is an administrator's request, and returns whether it is. */
   boolean handles(IpcRequest request) {
     Optional<CompletableFuture<Element>> answer = answer(request.body(), request.peer());
     answer.ifPresent(pending -> {
@@ -108,7 +108,7 @@ final class AdministrationRequests implements AutoCloseable {
     };
   }
 
-  /** A replica that has never been in a term has no copy to read. */
+  /** This replica's copy, or the committed store if the replica has never been in a term. */
   private Store ownCopy() {
     CompletableFuture<Applied> own = server.readOwnCopy();
     return own.state() == Future.State.SUCCESS ? own.resultNow().store() : server.committed();

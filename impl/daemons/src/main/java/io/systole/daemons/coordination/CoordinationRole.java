@@ -12,7 +12,7 @@ import io.systole.node.config.CoordinationSettings;
 import io.systole.node.config.StoreSize;
 import java.util.Optional;
 
-/** {@code systoled coordination}. Its troubles never end the node: it logs them and tries again. */
+/** {@code systoled coordination}. Failures never end the node: the role logs them and retries. */
 public final class CoordinationRole implements Role {
   public static final String NAME = "coordination";
 

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.logging.Logger;
 
-/** Opens the etcd interface as it is configured, and again if that fails. */
+/** Opens the configured port of the etcd interface, and retries after a failure. */
 final class EtcdPort {
   private final RoleContext context;
   private final CoordinationSettings settings;
@@ -62,7 +62,7 @@ final class EtcdPort {
     }
   }
 
-  /** Adds the condition of the port and of its certificates to that of the store. */
+  /** Adds the condition of the port and of its certificates to the store's status. */
   Element describe(Element store) {
     Element.Builder described = store.toBuilder();
     if (server.isEmpty()) {
@@ -121,7 +121,7 @@ final class EtcdPort {
     return settings.accounts().isPresent() || hasUser(true);
   }
 
-  /** A client on loopback has to stay with its own node. Others reach each node by its name. */
+  /** The URL of each node. On loopback only this node is listed, as no other is reachable. */
   private ImmutableMap<String, String> urls(InetAddress address) {
     if (address.isLoopbackAddress()) {
       return ImmutableMap.of(context.node().value(), url(settings.address()));

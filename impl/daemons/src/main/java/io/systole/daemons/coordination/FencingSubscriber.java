@@ -29,7 +29,7 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
     fencer.request(Element.of("subscribe"), this);
   }
 
-  /** The dates in the event are those of another node's clock, so the fencer is asked instead. */
+  /** Asks the fencer for the fencings' ages, since the event's dates are of another clock. */
   @Override
   public void event(Element fenced) {
     if (fenced.attribute("status", "").equals("ok")) {
@@ -51,7 +51,7 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
 
     @Override
     public void replied(Element answer) {
-      // The answer may be as old as the question.
+      // Add the request's round trip to each age, since the answer may be that old.
       Duration delay = context.platform().elapsed().minus(asked);
       for (Element age : answer.children("fencing-age")) {
         if (!age.attribute("action", "").equals("on")) {

@@ -10,12 +10,12 @@ import java.time.Duration;
  * that garbage by itself.
  */
 final class HeapRelease {
-  /** Less is not worth a pause. */
+  /** The least shrinkage that is worth the pause of a garbage collection. */
   private static final long LEAST_BYTES = 32 << 20;
 
   private long peak;
 
-  /** Whether a store of this size needs much less than since the last collection. */
+  /** Whether the store is now much smaller than its peak since the last collection. */
   boolean isDue(long bytes) {
     peak = Math.max(peak, bytes);
     boolean due = bytes < peak / 4 && peak - bytes > LEAST_BYTES;
@@ -23,7 +23,7 @@ final class HeapRelease {
     return due;
   }
 
-  /** Looks at the store from now on. */
+  /** Starts to check the store's size periodically. */
   static void start(RoleContext context, StoreServer server) {
     HeapRelease release = new HeapRelease();
     Runnable look =

@@ -99,7 +99,7 @@ record LocalRequests(StoreCalls calls) {
         .thenApply(done -> written(done.getHeader(), done.getSucceeded()));
   }
 
-  /** Completes when a key has changed after the revision, or the time is over. */
+  /** Completes when a key has changed after the requested revision, or the wait is over. */
   private CompletableFuture<Element> changes(IpcRequest request, KeyRange keys) {
     StoreServer server = calls.server();
     Duration end = server.now().plusMillis(number(request.body(), "wait"));

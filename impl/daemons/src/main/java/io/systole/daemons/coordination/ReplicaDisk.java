@@ -27,11 +27,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * The files of a replica, and the thread that writes them. It ends at the first error. Its listener
- * is called on the event loop.
+ * The files of a replica, and the thread that writes them. The thread ends at the first error. The
+ * listener is called on the event loop.
  */
 final class ReplicaDisk {
-  /** A disk that falls further behind counts as failed. */
+  /** The most queued writes. A disk that falls further behind counts as failed. */
   private static final int MAX_UNSAVED = 65_536;
 
   private static final String DISPLACED = "displaced-";
@@ -72,7 +72,7 @@ final class ReplicaDisk {
     return context.configuration().state().resolve(CoordinationRole.NAME);
   }
 
-  /** The files with displaced copies. Blocks. */
+  /** Lists the snapshots of copies that another replica's copy has replaced. Blocks. */
   static ImmutableList<Path> displaced(RoleContext context) throws IOException {
     if (!Files.isDirectory(folder(context))) {
       return ImmutableList.of();
@@ -87,7 +87,7 @@ final class ReplicaDisk {
     thread.start();
   }
 
-  /** Takes a save, or a store to set aside. Returns false if too many wait. */
+  /** Queues a save, or a store to set aside. Returns false if the queue is full. */
   boolean offer(StoreEffect effect) {
     return unsaved.offer(effect);
   }
@@ -98,7 +98,7 @@ final class ReplicaDisk {
 
   void close() {
     closed = true;
-    // An interrupt closes the journal, and that waits for a write that hangs.
+    // Interrupt from another thread: it closes the journal, which waits for a hanging write.
     context.platform().aside("end of the journal", thread::interrupt);
   }
 
@@ -128,7 +128,7 @@ final class ReplicaDisk {
     context.loop().post("disk", () -> listener.failed(why));
   }
 
-  /** A damaged file is kept. Its readable beginning counts as a copy that may be old. */
+  /** Opens the journal. A damaged file is kept, and its readable part counts as maybe outdated. */
   private StoreJournal.Opened open() throws IOException {
     Path file = folder.resolve("journal");
     try {
@@ -177,7 +177,7 @@ final class ReplicaDisk {
     journal.append(records);
     if (last.isPresent()) {
       StoreEffect.Save save = last.get();
-      // Before the confirmation, so that the mark covers each acknowledged write.
+      // Write the mark before the confirmation, so that it covers each acknowledged write.
       mark.write(save.copy().position());
       report(() -> listener.saved(save));
     }

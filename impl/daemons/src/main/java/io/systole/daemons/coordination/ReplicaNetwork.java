@@ -41,10 +41,10 @@ final class ReplicaNetwork {
   /** Replicas of the release ca69ddf use the group "store", so they never share a term. */
   static final String GROUP = "replicas";
 
-  /** A peer that answers without a direct connection for so long is reported. */
+  /** A peer whose messages come through the engine for this long causes a warning. */
   private static final Duration DETOUR_LIMIT = Duration.ofSeconds(10);
 
-  /** Replicas of another version might apply a command differently. */
+  /** The protocol version. Replicas of another version might apply a command differently. */
   private static final String VERSION = "2";
 
   private static final String ADDRESS = "address";
@@ -103,7 +103,7 @@ final class ReplicaNetwork {
     }
   }
 
-  /** The messages of one turn share a multicast, so that heartbeats cannot flood the engine. */
+  /** Sends directly if possible. Else messages share a multicast, lest they flood the engine. */
   void send(NodeName to, ReplicaMessage message) {
     if (open.isPresent() && open.get().links().send(to, message)) {
       return;
@@ -224,7 +224,7 @@ final class ReplicaNetwork {
     engine.ifPresent(link -> link.multicast(GROUP, message.with("version", VERSION)));
   }
 
-  /** The port is opened when the replica first has a peer. After a failure the next view tries. */
+  /** Multicasts this replica's address. Opens the port first; the next view retries a failure. */
   private void announce() {
     if (open.isPresent()) {
       LinkAddress own = open.get().address();

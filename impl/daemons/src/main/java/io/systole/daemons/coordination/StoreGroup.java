@@ -24,17 +24,17 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Joins a replica to its network and its disk. One whose disk fails or hangs leaves the group until
- * it works again. The others then know that it has given up, so even one of two may go on. For the
- * event loop.
+ * Connects a replica to its network and its disk. A replica whose disk fails or hangs leaves the
+ * group until the disk works again. The others then know that the replica has given up, so even one
+ * of two may go on. Only the event loop may use this.
  */
 final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk.Listener {
   static final Duration RETRY = Duration.ofSeconds(10);
 
-  /** A new term waits for the disk of each member, and a commit of two nodes for both. */
+  /** The longest write. A new term waits for each member's disk, as does a two-node commit. */
   private static final Duration WRITE_LIMIT = Duration.ofSeconds(2);
 
-  /** A write of a whole store may take a second more for so many bytes. */
+  /** The write of a whole store gets one more second per this many bytes. */
   private static final long BYTES_PER_SECOND = 4 << 20;
 
   /** A replica that has left for a slow disk tries a write after this time. */
@@ -47,7 +47,7 @@ final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk
   private Optional<ReplicaDisk> disk = Optional.empty();
   private Optional<ReplicaDisk.Write> watched = Optional.empty();
 
-  /** Counted in ticks, so that a pause of the whole process is not blamed on the disk. */
+  /** How long the present write has run. Counts ticks, so a process pause is not included. */
   private Duration writingFor = Duration.ZERO;
 
   /** The write that shows whether the disk is quick again. */
@@ -210,7 +210,7 @@ final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk
 
   private void write(StoreEffect effect) {
     if (disk.isPresent() && !disk.get().offer(effect)) {
-      // Nothing after the gap may be written or confirmed.
+      // One write was dropped, so no later write may be stored or confirmed.
       disk.get().close();
       disk = Optional.empty();
       network.leave();
@@ -243,7 +243,7 @@ final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk
     tryLater(pause);
   }
 
-  /** The trial follows all earlier writes, so the journal has the whole copy when it is done. */
+  /** Schedules a trial write. When that is done, all earlier writes are in the journal too. */
   private void tryLater(Duration pause) {
     Optional<ReplicaDisk> present = disk;
     var _ =

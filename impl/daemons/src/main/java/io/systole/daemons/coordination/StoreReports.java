@@ -18,7 +18,7 @@ import java.util.Set;
 
 /** The answers to {@code store-status} and {@code store-usage}. */
 final class StoreReports {
-  /** A report lists so many applications, and so many kinds of leases. */
+  /** The most applications, and the most kinds of leases, that a report lists. */
   private static final int MAX_ROWS = 64;
 
   private StoreReports() {}
@@ -54,7 +54,7 @@ final class StoreReports {
     return status.build();
   }
 
-  /** The time grows with the number of applications and leases, so this is not for the loop. */
+  /** Not for the event loop: the time grows with the number of applications and leases. */
   static Element usage(Store store) {
     Element.Builder usage = Element.builder("usage");
     Room room = store.room();

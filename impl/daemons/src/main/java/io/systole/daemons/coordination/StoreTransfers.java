@@ -18,7 +18,7 @@ import java.util.Map;
 
 /**
  * The snapshots and restores that are under way on the local socket. Each belongs to one
- * connection, and holds a store in memory until it ends. For one thread, which is not the loop.
+ * connection, and holds a store in memory until it ends. Only one worker thread may use this.
  */
 final class StoreTransfers {
   /** A transfer is dropped when its client sends nothing for so long. */
@@ -48,7 +48,7 @@ final class StoreTransfers {
 
   private record Pending<T>(T state, Duration since) {}
 
-  /** Takes restores for a store with this limit. */
+  /** @param maxBytes the size limit of the store, which a restore must respect */
   StoreTransfers(long maxBytes) {
     this.maxBytes = maxBytes;
   }

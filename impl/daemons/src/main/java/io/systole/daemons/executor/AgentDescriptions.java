@@ -22,10 +22,10 @@ import java.util.logging.Logger;
  */
 final class AgentDescriptions {
 
-  /** An agent may have been replaced since. */
+  /** How long meta-data are cached. An agent may be replaced at any time. */
   private static final Duration FRESH = Duration.ofMinutes(10);
 
-  /** A start reads them again, as in Pacemaker. Starts within this time share one answer. */
+  /** A start reads the meta-data again, as in Pacemaker, unless they are younger than this. */
   private static final Duration FRESH_FOR_A_START = Duration.ofSeconds(2);
 
   private final Agents agents;
@@ -41,11 +41,11 @@ final class AgentDescriptions {
     this.log = context.log();
   }
 
-  /** Those that matter for the result of an order. Never completes exceptionally. */
+  /** The agent's meta-data, if the order's result needs them. Never completes exceptionally. */
   CompletableFuture<Optional<AgentMetadata>> of(OperationOrder order) {
     OperationKey operation = order.operation();
     if (Task.of(operation.name()) == Task.STOP) {
-      // A resource is restarted after an update of its agent.
+      // Drop the cached meta-data: a resource is restarted after an update of its agent.
       known.remove(order.agent());
     }
     boolean matters =

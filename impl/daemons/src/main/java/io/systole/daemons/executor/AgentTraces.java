@@ -20,14 +20,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Answers {@code <agent-trace>} for one node: the calls of some primitives are traced for as long
- * as a command goes on asking. For the event loop alone, except {@link #taken}.
+ * Answers {@code <agent-trace>} for one node: the calls of some primitives are traced while a
+ * command keeps polling. Only the event loop may use this, except {@link #taken}.
  */
 final class AgentTraces {
 
   static final String REQUEST = "agent-trace";
 
-  /** A trace ends so long after the last request of its command. */
+  /** A trace ends this long after the last request of its command. */
   private static final Duration LEASE = Duration.ofSeconds(10);
 
   /** How long a request waits for the end of a call. */
@@ -35,7 +35,7 @@ final class AgentTraces {
 
   private static final int MAX_SESSIONS = 4;
 
-  /** Of each session. If its command is slower than the calls, the oldest ones are dropped. */
+  /** The most calls kept per session. If the command reads too slowly, the oldest are dropped. */
   private static final int MAX_KEPT = 16;
 
   private static final int MAX_PER_REPLY = 2;
@@ -95,14 +95,14 @@ final class AgentTraces {
     }
   }
 
-  /** Whether a call that begins now has to be traced. A connection has no agent. */
+  /** Whether a call that begins now must be traced. A remote connection has no agent to trace. */
   boolean wants(OperationOrder order) {
     return !sessions.isEmpty()
         && !order.agent().isConnection()
         && sessions.values().stream().anyMatch(session -> session.covers(order));
   }
 
-  /** Returns a result without the trace that it may have. Safe for any thread. */
+  /** Passes a call's trace to its sessions, and returns the result without it. For any thread. */
   AgentResult taken(AgentResult result, OperationOrder order, AgentCall given) {
     if (!given.limits().care().contains(Command.Care.TRACE)) {
       return result;
@@ -127,7 +127,7 @@ final class AgentTraces {
     List.copyOf(sessions.keySet()).forEach(this::end);
   }
 
-  /** A line that was cut may begin with the end of a secret. */
+  /** The output without a truncated first line, which may begin with the end of a secret. */
   private static String whole(Output output) {
     String text = output.text();
     return output.dropped() > 0 ? text.replaceFirst("^.*\n?", "") : text;

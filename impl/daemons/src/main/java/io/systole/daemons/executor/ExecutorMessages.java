@@ -35,7 +35,7 @@ final class ExecutorMessages {
 
   private ExecutorMessages() {}
 
-  /** Under which epoch a request acts. */
+  /** Reads the epoch of a request. */
   static Epoch epoch(Element request) throws XmlException {
     try {
       return EpochCodec.read(request, "epoch", "coordinator");
@@ -96,7 +96,7 @@ final class ExecutorMessages {
     return ImmutableSortedSet.copyOf(Lists.transform(request.children("primitive"), Element::id));
   }
 
-  /** A {@code <watch>} for each of these subjects, by resource, that is of these primitives. */
+  /** A {@code <watch>} per resource in {@code subjects} that belongs to one of the primitives. */
   static Stream<Element> watches(
       NodeName node, Map<String, String> subjects, ImmutableSortedSet<String> primitives) {
     return subjects.entrySet().stream()
@@ -106,7 +106,7 @@ final class ExecutorMessages {
                 "watch", "node", node.value(), "rsc", one.getKey(), "subject", one.getValue()));
   }
 
-  /** A remote node's event under the name that the cluster has for that node. */
+  /** Sets {@code on_node} in a remote node's event to the cluster's name for that node. */
   static Element on(NodeName node, Element executed) {
     return executed.is(OperationRecord.TAG)
         ? executed.with("on_node", node.value())
@@ -145,7 +145,7 @@ final class ExecutorMessages {
   /**
    * Builds the event for a run that changes no history.
    *
-   * @param failures the tolerated ones in a row; 0 if the run was merely slow
+   * @param failures the tolerated failures in a row; 0 if the run was merely slow
    */
   static Element hiccup(Element executed, OperationOrder order, long failures) {
     Element hiccup = Element.of(RelayMessages.HICCUP).plus(executed);
@@ -216,7 +216,7 @@ final class ExecutorMessages {
         "the coordinator was replaced; it has to join again");
   }
 
-  /** Why an order is not taken. */
+  /** The error that explains why an order is refused. */
   static IpcError refused(ExecutorRefusal refusal, Element request, ExecutorState state) {
     return switch (refusal) {
       case STALE_EPOCH -> staleEpoch(request, state.epoch());

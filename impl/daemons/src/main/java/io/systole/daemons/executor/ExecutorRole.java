@@ -40,15 +40,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The role {@code executor}: runs what coordinators order, and reports the results. All that it
- * decides is decided by {@link ExecutorMachine}.
+ * The role {@code executor}: runs the DC's orders, and reports the results. {@link ExecutorMachine}
+ * makes all decisions.
  */
 public final class ExecutorRole implements Role {
 
-  /** The name of the role. */
   public static final String NAME = "executor";
 
-  /** A probe that hangs must not keep the node out of the cluster. */
+  /** The longest wait for reprobes. A hanging probe must not keep the node out of the cluster. */
   private static final Duration MAX_HISTORY_WAIT = Duration.ofSeconds(10);
 
   private final Supplier<RemoteConnection> connections;
@@ -60,7 +59,7 @@ public final class ExecutorRole implements Role {
   /** Requests for the history that wait for the reprobes, so that the DC sees nothing outdated. */
   private final List<IpcRequest> awaitingHistory = new ArrayList<>();
 
-  /** Whether orders are refused, because the supervisor relies on its last answer. */
+  /** Whether orders are refused, so that the state reported to the supervisor stays true. */
   private boolean closed;
 
   private boolean controllerSeen;
@@ -75,7 +74,7 @@ public final class ExecutorRole implements Role {
     this(RemoteAgents::new);
   }
 
-  /** An executor that reaches remote nodes by these connections. */
+  /** @param connections creates the connections to remote nodes */
   public ExecutorRole(Supplier<RemoteConnection> connections) {
     this.connections = connections;
   }
@@ -264,7 +263,7 @@ public final class ExecutorRole implements Role {
     }
   }
 
-  /** A request about a remote node that this node does not hold has nothing to do. */
+  /** Passes a request to its node's executor. Replies {@code done} if this node hosts none. */
   private void pass(IpcRequest request, Element done) {
     request
         .body()
@@ -275,7 +274,7 @@ public final class ExecutorRole implements Role {
             executor -> executor.requested(ExecutorRequest.of(request)), () -> request.reply(done));
   }
 
-  /** Each executor that the request names here answers for its node. */
+  /** Collects the traces of each named node whose executor this process has. */
   private void trace(IpcRequest request) {
     Map<String, NodeExecutor> named = new TreeMap<>();
     for (Element node : request.body().children("node")) {
@@ -315,7 +314,7 @@ public final class ExecutorRole implements Role {
     shells().forEach(shell -> shell.epochSeen(epoch));
   }
 
-  /** Answers who waits until nothing is done any more that would be broken off by our end. */
+  /** Answers the {@code finish} requests once no work runs that a stop would interrupt. */
   private void answerFinishing() {
     if (!finishing.isEmpty() && shells().noneMatch(shell -> shell.state().isBusy())) {
       finishing.forEach(request -> request.reply(Element.of("finished")));

@@ -43,8 +43,8 @@ import java.util.logging.Level;
 import java.util.stream.Stream;
 
 /**
- * Carries out what {@link ExecutorMachine} decides for one node, this or a remote one. For the
- * event loop alone.
+ * The shell of {@link ExecutorMachine} for one node, local or remote. Only the event loop may use
+ * this.
  */
 final class ExecutorShell implements NodeExecutor {
   private static final int GRID_POINTS_PER_INTERVAL = 50;
@@ -62,7 +62,7 @@ final class ExecutorShell implements NodeExecutor {
   private final ResultLog results;
   private final KeyedTimers<Long> timers;
 
-  /** The calls of an earlier process for whose end a probe waits. */
+  /** The ids of the probes that wait for a call of an earlier process to end. */
   private final Set<Long> awaited = new HashSet<>();
 
   /** Agents call the node's commands, so reprobes wait for a sign that its other daemons run. */
@@ -78,7 +78,7 @@ final class ExecutorShell implements NodeExecutor {
       Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner,
       Operations.Site site) {
 
-    /** Those of a remote node, whose steps are in no trace. */
+    /** The parts for a remote node, whose steps are not written to a trace. */
     static Parts untraced(
         RoleContext context,
         NodeName node,
@@ -120,7 +120,7 @@ final class ExecutorShell implements NodeExecutor {
                 context.loop().post("end of call", () -> ended(callId, result, started, restart)));
   }
 
-  /** Has the machine take an event that is no request. Returns why it was refused. */
+  /** Passes an event that is no request to the machine. Returns the refusal, if any. */
   Optional<Refusal> take(ExecutorEvent event) {
     return step(event, new Cause.Local("start")).refusal();
   }
@@ -143,7 +143,7 @@ final class ExecutorShell implements NodeExecutor {
     traces.close();
   }
 
-  /** The date of orders and results. It decides nothing. */
+  /** The wall-clock time for orders and results. No decision depends on it. */
   long nowMillis() {
     return context.platform().nowMillis();
   }
@@ -240,7 +240,7 @@ final class ExecutorShell implements NodeExecutor {
     }
   }
 
-  /** Has the machine take an event and answers for it; whether that is as was asked. */
+  /** Passes an event to the machine and answers the request. Returns whether it succeeded. */
   private boolean answer(ExecutorRequest request, ExecutorEvent event, Element answer) {
     Step<ExecutorState, ExecutorEffect> step = decide(event, new Cause.Local("request"));
     Optional<ExecutorRefusal> refusal = step.refusal().map(ExecutorRefusal.class::cast);
@@ -249,7 +249,7 @@ final class ExecutorShell implements NodeExecutor {
             || refusal.get() == ExecutorRefusal.ALREADY_ORDERED
             || refusal.get() == ExecutorRefusal.NOTHING_TO_CANCEL;
     remember(step);
-    // The answer comes before any result of what it is about.
+    // Answer before acting, so that the answer precedes any result of the order.
     if (isAsAsked) {
       request.reply().accept(answer);
     } else {
@@ -299,7 +299,7 @@ final class ExecutorShell implements NodeExecutor {
     listener.callEnded();
   }
 
-  /** An agent that has exceeded its timeout has waited for the cluster meanwhile. */
+  /** Whether a call came near its timeout. A longer call was waiting for the cluster. */
   private static boolean wasSlow(Call call, AgentResult result) {
     long tookMillis = result.took().toMillis();
     return result.status() == OperationStatus.DONE
@@ -353,7 +353,7 @@ final class ExecutorShell implements NodeExecutor {
             ExecutorEffect.Tell _,
             ExecutorEffect.TellTolerated _,
             ExecutorEffect.TellForgotten _ -> {
-          // Acted on when all is remembered.
+          // act() carries these out, after the journal is written.
         }
       }
     }
@@ -364,7 +364,7 @@ final class ExecutorShell implements NodeExecutor {
     }
   }
 
-  /** Carries out what need not be remembered. */
+  /** Carries out the effects that are not entries of the journal. */
   private void act(Step<ExecutorState, ExecutorEffect> step, Optional<ExecutorMessages.Ran> ran) {
     validations.proceed();
     for (ExecutorEffect effect : step.effects()) {
@@ -389,15 +389,15 @@ final class ExecutorShell implements NodeExecutor {
             ExecutorEffect.RememberOrder _,
             ExecutorEffect.RememberReceived _,
             ExecutorEffect.RememberResource _ -> {
-          // That has been done, before all else.
+          // remember() has carried these out already.
         }
       }
     }
   }
 
   /**
-   * A non-recurring call counts as running during its start delay and between its tries, so that no
-   * other call overtakes it. It does not begin if its result is unwanted by then.
+   * Runs a call after its delay, unless its result is unwanted by then. A non-recurring call counts
+   * as running during its start delay and between its tries, so that no other call overtakes it.
    */
   private void run(Call call, boolean startedFenceDevice) {
     Runnable run =
@@ -431,7 +431,7 @@ final class ExecutorShell implements NodeExecutor {
         () -> step(new ExecutorEvent.TimerFired(callId), new Cause.Fired("call " + callId)));
   }
 
-  /** Makes monitors of remote nodes due together. Alone, each would wake five threads. */
+  /** Rounds a delay so that remote monitors fall due together. Each alone wakes five threads. */
   private long onGrid(long delayMillis) {
     long grid = Math.clamp(delayMillis / GRID_POINTS_PER_INTERVAL, 1, MAX_GRID_MILLIS);
     return LongMath.saturatedAdd(

@@ -27,37 +27,37 @@ import java.util.logging.Logger;
  * The journal that carries an executor's state across its restarts. Each line is one entry, and the
  * last entry of each kind counts.
  *
- * <p>It must outlive the process and not the machine, since a machine that was restarted runs
- * nothing of what is remembered. So it is in the run folder, which is memory, and a disk that fails
- * or hangs does not stop the executor (ADR 44).
+ * <p>The journal must outlive the process but not the boot, since no resource survives a reboot. So
+ * the journal is in the run folder, which is in memory, and a disk that fails or hangs does not
+ * stop the executor (ADR 44).
  *
- * <p>In a full folder nothing is remembered rather than something outdated: the journal is emptied,
- * which needs no room, and written anew when there is some. A restart in between forgets, and the
- * cluster probes. An empty file marks that for the rest of the node's run, since a resource may be
- * active of which the executor knows nothing.
+ * <p>If the folder is full, the journal is emptied rather than left outdated. That needs no space,
+ * and the journal is rewritten when there is space again. After a restart in between, the cluster
+ * probes. An empty file marks the loss for the rest of the boot, since a resource may be active
+ * that the executor does not know.
  */
 final class ExecutorStore implements AutoCloseable {
 
   static final String JOURNAL = "journal";
   private static final String NEW = "journal.new";
 
-  /** Not {@code lock}, which others could read once: they may hold a lock on it still. */
+  /** The lock file. Not {@code lock}: other users could once read that file, and may lock it. */
   static final String LOCK = "in-use";
 
-  /** Begins the name of the folder for a remote node. */
+  /** The name prefix of the folder for a remote node. */
   static final String REMOTE = "remote-";
 
   private static final String DAMAGED = "journal.damaged";
 
-  /** Begins the name of the file that exists while the journal lacks something of this run. */
+  /** The name prefix of the marker file that exists while the journal of this boot has gaps. */
   private static final String INCOMPLETE = "incomplete-";
 
-  /** The first line has this attribute while the journal is a copy of that of a remote node. */
+  /** The first line has this attribute while the journal is a copy of a remote node's journal. */
   private static final String COPY = "copy";
 
   static final String RUN = "run";
 
-  /** A journal of more than this and twice its size when it was last written whole is rewritten. */
+  /** The journal is compacted when it exceeds both this and twice its last compacted size. */
   private static final long SMALL_BYTES = 1 << 20;
 
   private final Disk disk;
@@ -115,7 +115,7 @@ final class ExecutorStore implements AutoCloseable {
     }
   }
 
-  /** If both versions have written in this run of the node, either journal may be outdated. */
+  /** Adopts the journals of an earlier version. If both versions wrote, neither is trusted. */
   private void takeOver(ImmutableSortedMap<String, byte[]> journals, boolean first) {
     try {
       // The node's own journal is last: it refers to those of its remote nodes.
@@ -134,8 +134,8 @@ final class ExecutorStore implements AutoCloseable {
   /**
    * Opens the store for this process alone.
    *
-   * @param mark of this run of the node; see {@link Platform#runId}
-   * @throws RoleException if another process has it, or if the folder can't be used
+   * @param mark the id of this run of the node; see {@link Platform#runId}
+   * @throws RoleException if another process has the store, or if the folder can't be used
    */
   static ExecutorStore open(Disk disk, Path folder, String mark, Logger log) throws RoleException {
     try {
@@ -162,14 +162,14 @@ final class ExecutorStore implements AutoCloseable {
     return state;
   }
 
-  /** The same, but all except the claims is forgotten. */
+  /** Like {@code recall}, but keeps only the claims. */
   ExecutorState recallClaims(ExecutorState initial) {
     ExecutorState claims = recall(initial).onlyClaims(_ -> true);
     replace(claims);
     return claims;
   }
 
-  /** Remembers this state in place of all else. */
+  /** Replaces the whole journal with this state. */
   void replace(ExecutorState state) {
     try {
       rewrite(state);
@@ -178,7 +178,7 @@ final class ExecutorStore implements AutoCloseable {
     }
   }
 
-  /** Remembers this state in place of all else, and whether it is a copy. */
+  /** Replaces the whole journal, and records whether it is a copy of a remote node's journal. */
   void replace(ExecutorState state, boolean isCopy) {
     copy = isCopy;
     replace(state);
@@ -195,10 +195,10 @@ final class ExecutorStore implements AutoCloseable {
   }
 
   /**
-   * Remembers.
+   * Appends to the journal, or rewrites it.
    *
-   * @param news what is new, in elements of {@link ExecutorJournalCodec}
-   * @param state what all is then
+   * @param news the new entries, as elements of {@link ExecutorJournalCodec}
+   * @param state the whole state, including the new entries
    */
   void remember(ImmutableList<Element> news, ExecutorState state) {
     try {
@@ -221,7 +221,7 @@ final class ExecutorStore implements AutoCloseable {
         log);
   }
 
-  /** Whether the journal has all that was to be remembered. */
+  /** Whether the journal has all entries, so that no failed write is outstanding. */
   boolean isComplete() {
     return !broken;
   }
@@ -281,7 +281,7 @@ final class ExecutorStore implements AutoCloseable {
     return state;
   }
 
-  /** Writes all to a new file that takes the place of the old one in one step. */
+  /** Writes the whole state to a new file, which replaces the journal atomically. */
   private void rewrite(ExecutorState state) throws IOException {
     FileLayer files = disk.folder(folder);
     Disk.OpenFile next = disk.open(folder.resolve(NEW));
@@ -318,7 +318,7 @@ final class ExecutorStore implements AutoCloseable {
           new Object[] {folder, cause});
     }
     try {
-      // Neither step needs room. The next rewrite makes a new journal.
+      // Neither step needs free space. The next rewrite makes a new journal.
       if (disk.exists(folder.resolve(JOURNAL))) {
         disk.folder(folder).rename(JOURNAL, incomplete());
       }

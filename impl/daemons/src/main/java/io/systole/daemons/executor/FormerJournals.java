@@ -34,8 +34,8 @@ final class FormerJournals {
   }
 
   /**
-   * Returns the journals of this run of the node, by the name of their folder below the executor's.
-   * That of the node itself has the empty name.
+   * Returns the journals of this run of the node, by the name of their subfolder. The node's own
+   * journal has the empty name.
    */
   ImmutableSortedMap<String, byte[]> read(String mark) {
     try {

@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One connection to a remote node, and the executor that takes the node's orders. That is the
- * node's own while it is joined. Otherwise the machine runs here: it sends single calls to a daemon
- * that has no executor, and records orders as failed if there is no connection. For the event loop
- * alone.
+ * One connection to a remote node, and the executor that takes the node's orders. While the remote
+ * node is joined, its own executor takes them. Otherwise the executor machine runs on this host: it
+ * sends single calls to a remote daemon that has no executor, and records orders as failed if there
+ * is no connection. Only the event loop may use this.
  */
 final class HeldNode {
   private final RoleContext context;
@@ -33,7 +33,7 @@ final class HeldNode {
   private NodeExecutor executor;
   private boolean closed;
 
-  /** Goes on with what the store has. */
+  /** Continues from the state in the journal. */
   HeldNode(RoleContext context, RemoteNodes.Local local, RemoteRelay.Parts parts, long lastCallId) {
     this.context = context;
     this.local = local;
@@ -75,7 +75,7 @@ final class HeldNode {
     var _ = connection().connected().thenRun(() -> context.loop().post("resumed", check));
   }
 
-  /** Operations that are under way fail. Their agents go on. */
+  /** Closes the connection. Running operations fail, although their agents keep running. */
   void disconnect() {
     connection().close();
     if (!closed && executor instanceof RemoteRelay relay) {
@@ -90,7 +90,7 @@ final class HeldNode {
     }
   }
 
-  /** Completes on the event loop when nothing runs or waits but what recurs. */
+  /** Completes on the event loop when only recurring operations run or wait. */
   CompletableFuture<Boolean> idle() {
     CompletableFuture<Boolean> idle = new CompletableFuture<>();
     awaitingIdle.add(idle);
@@ -139,7 +139,7 @@ final class HeldNode {
     }
   }
 
-  /** A remote node may have sent any state. */
+  /** Returns the copy if it keeps the invariants: a remote node may have sent any state. */
   private ExecutorState checked(ExecutorState copy, ExecutorEvent lost) {
     if (ExecutorInvariants.ALL.broken(new ExecutorMachine().step(copy, lost).state()).isEmpty()) {
       return copy;
@@ -167,7 +167,7 @@ final class HeldNode {
     return shell;
   }
 
-  /** Gives a new executor what the node's own has received. */
+  /** Passes the epoch and the wanted watches of this node's executor to a new executor. */
   private void catchUp() {
     executor.epochSeen(epoch());
     executor.watchesWanted(own().state().watches().wanted());

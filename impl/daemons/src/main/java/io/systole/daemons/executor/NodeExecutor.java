@@ -11,7 +11,7 @@ interface NodeExecutor {
 
   void requested(ExecutorRequest request);
 
-  /** Orders of earlier epochs that have not begun are dropped. */
+  /** Reports an epoch. Orders of earlier epochs that have not begun are dropped. */
   void epochSeen(Epoch epoch);
 
   /** The node's controller has connected. */
@@ -31,10 +31,10 @@ interface NodeExecutor {
   interface Listener {
     void publish(Element executed);
 
-    /** Comes after the call's result. */
+    /** Called when a call has ended, after its result was published. */
     void callEnded();
 
-    /** The journal has these new entries. They come before any report that relies on them. */
+    /** Called with the journal's new entries, before any report that relies on them. */
     default void remembered(Iterable<Element> entries, ExecutorState state) {}
   }
 }

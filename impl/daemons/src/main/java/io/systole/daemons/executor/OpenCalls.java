@@ -12,12 +12,11 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * The calls whose agents may run, as one empty file each in the folder of this run of the node. An
- * empty file needs no room on a disk, so the next executor finds these agents also without a
- * journal.
+ * The calls whose agents may be running, as one empty file each in the run folder. An empty file
+ * needs no space, so the next executor finds these agents even without a journal.
  *
- * <p>A service has the mark of the call that started it. Marks are therefore unique among all
- * executors of a node, and only those of open calls are ever killed.
+ * <p>A service's processes inherit the mark of the call that started the service. So marks are
+ * unique among all executors of a node, and only processes of open calls are ever killed.
  */
 final class OpenCalls {
 
@@ -26,11 +25,7 @@ final class OpenCalls {
   private final String prefix;
   private final long incarnation;
 
-  /**
-   * Knows the calls of one executor.
-   *
-   * @param prefix see {@link Operations#markPrefix}
-   */
+  /** @param prefix the start of each mark; see {@link Operations#markPrefix} */
   OpenCalls(Disk disk, Path folder, String prefix, long incarnation) {
     this.disk = disk;
     this.folder = folder;
@@ -38,7 +33,7 @@ final class OpenCalls {
     this.incarnation = incarnation;
   }
 
-  /** Those of a new process. It first ends the calls whose end no earlier process has seen. */
+  /** Creates the list for a new process, after killing the calls that earlier ones left open. */
   static OpenCalls afterKillingLeftovers(RoleContext context, Agents agents, ExecutorState recalled)
       throws RoleException {
     OpenCalls open =
@@ -57,7 +52,7 @@ final class OpenCalls {
     return open;
   }
 
-  /** Names a call in the environment of its processes. */
+  /** The mark that identifies a call in the environment of its processes. */
   String mark(long callId) {
     return prefix + name(callId);
   }
@@ -73,9 +68,10 @@ final class OpenCalls {
   }
 
   /**
-   * Kills the agents that earlier executors have left, with all that they started.
+   * Kills the agents that earlier executors have left, with all processes that they started.
    *
-   * @param recalled the journal. Versions that keep no such folder mark a call by its id alone
+   * @param recalled the journal's state, for older versions that keep no folder of calls and mark a
+   *     call by its id alone
    */
   void killLeftovers(Agents agents, ExecutorState recalled) throws IOException {
     ImmutableList<String> names =

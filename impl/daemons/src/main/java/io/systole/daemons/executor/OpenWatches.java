@@ -17,7 +17,7 @@ final class OpenWatches {
   private final BiConsumer<String, String> hinted;
   private final Map<String, Open> open = new TreeMap<>();
 
-  /** Passes each resource and its evidence to {@code hinted}, on the loop. */
+  /** Passes the resource and the evidence of each hint to {@code hinted}, on the loop. */
   OpenWatches(Supplier<Watcher> watcher, EventLoop loop, BiConsumer<String, String> hinted) {
     this.watcher = watcher;
     this.loop = loop;
@@ -39,7 +39,7 @@ final class OpenWatches {
     List.copyOf(open.keySet()).forEach(this::close);
   }
 
-  /** By resource. The text is empty while nothing is known that could be watched. */
+  /** The subject of each watch, by resource. It is empty while nothing to watch is known. */
   Map<String, String> subjects() {
     return Maps.transformValues(open, watch -> watch.subject);
   }

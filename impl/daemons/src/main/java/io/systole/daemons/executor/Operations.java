@@ -33,7 +33,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
 
-/** The agents that run. For the executor's event loop alone. */
+/** Starts and tracks the agents of operations. Only the executor's event loop may use this. */
 final class Operations {
 
   private final Site site;
@@ -61,10 +61,10 @@ final class Operations {
   }
 
   /**
-   * Where agents run.
+   * The place where agents run: this machine or a remote node.
    *
-   * @param start may be called on any thread
-   * @param machine present if their processes are on this machine
+   * @param start starts an agent; may be called on any thread
+   * @param machine present if the agents' processes are on this machine
    */
   record Site(
       BiFunction<OperationOrder, AgentCall, AgentRun> start,
@@ -103,7 +103,7 @@ final class Operations {
   void run(Call call, boolean startedFenceDevice, boolean journaled) {
     long started = platform.nowMillis();
     if (call.order().agent().isFenceDevice() && call.operation().isProbe() && !startedFenceDevice) {
-      // A fence device is no process that could be found: it runs where it was started.
+      // A fence device has no process to probe. It counts as running only where it was started.
       listener.ended(
           call.id(),
           AgentResult.notRun(OperationStatus.DONE, OcfExitCode.NOT_RUNNING, ""),
@@ -167,21 +167,21 @@ final class Operations {
         platform.nowMillis());
   }
 
-  /** Older agents have another name for it. */
+  /** Uses the name of the reload action from the meta-data. Older agents have another name. */
   private static AgentCall reload(AgentCall call, Optional<AgentMetadata> known) {
     String action = known.flatMap(AgentMetadata::reloadAction).orElse(call.action());
     return new AgentCall(
         call.agent(), call.resource(), action, call.parameters(), call.limits(), call.mark());
   }
 
-  /** Most runs print nothing, and then no parameter has to be examined. */
+  /** Hides secrets in a result. Most runs print nothing, so no parameter must be examined. */
   private static AgentResult hidingSecrets(AgentResult result, Call call, AgentCall given) {
     return result.reason().isEmpty() && result.errors().text().isEmpty()
         ? result
         : AgentSecrets.of(call.order().parameters(), given.parameters()).hiddenIn(result);
   }
 
-  /** Without an executor on a remote node, nobody knows whether a killed agent has ended. */
+  /** Makes a timeout a hard error on a remote node without executor: the agent may still run. */
   private AgentResult unswept(AgentResult result, AgentCall call) {
     return site.machine().isEmpty()
             && call.limits().care().contains(Care.SWEEP)
@@ -235,7 +235,7 @@ final class Operations {
     running.values().forEach(AgentRun::cancel);
   }
 
-  /** Secrets are put in here and nowhere before, so that no history and no digest has them. */
+  /** Builds the call. Secrets are inserted only here, so that no history or digest has them. */
   private AgentCall agentCall(Call call) throws Secrets.SecretException {
     OperationOrder order = call.order();
     return new AgentCall(

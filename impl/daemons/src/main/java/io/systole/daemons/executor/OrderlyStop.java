@@ -13,12 +13,12 @@ import java.nio.file.Files;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Ends the executor's knowledge when the node stops in order (ADR 37). */
+/** Makes the executor forget its resources when the node stops cleanly (ADR 37). */
 public final class OrderlyStop {
 
   private OrderlyStop() {}
 
-  /** Leaves only the claims, after the executor has ended. The cluster then probes all. */
+  /** Keeps only the claims, so that the cluster probes again. Call after the executor ends. */
   public static void forgetResources(NodeConfiguration configuration, Logger log) {
     if (hasFolder(configuration, log)) {
       String runId = BootId.of(AgentEnvironment.memory(configuration), log);
@@ -26,7 +26,7 @@ public final class OrderlyStop {
     }
   }
 
-  /** The same on any disk, in this run of the node. */
+  /** Keeps only the claims in the journal on the given disk, for the given run of the node. */
   public static void forgetResources(
       Disk disk, NodeConfiguration configuration, String runId, Logger log) {
     try (ExecutorStore store = ExecutorStore.ofNode(disk, configuration, runId, log)) {

@@ -14,16 +14,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Runs agents on a remote node whose daemon has no executor. Such a daemon has a queue per resource
- * that nobody can list, and from which nobody can withdraw a call. So only a monitor may enter a
- * queue that is not known to be empty, and its return shows that it is. Safe for any thread.
+ * Runs agents on a remote node whose daemon has no executor. That daemon has a queue per resource,
+ * which cannot be listed and from which no call can be withdrawn. So only a monitor may enter a
+ * queue that is not known to be empty. The monitor's result shows that the queue is empty. Safe for
+ * any thread.
  */
 final class ProbeFirst {
 
   /** How long a monitor may wait behind the calls of earlier connections. */
   private static final Duration LONGEST_QUEUE = Duration.ofHours(1);
 
-  /** After a longer wait in the queue, the DC decides again whether it wants the call. */
+  /** If the probe was queued for longer, the DC decides again whether it wants the call. */
   private static final Duration NO_QUEUE = Duration.ofSeconds(1);
 
   private static final AgentResult OUTDATED =
@@ -47,7 +48,7 @@ final class ProbeFirst {
     this.connection = connection;
   }
 
-  /** The caller runs one call of a resource at a time. None can be killed. */
+  /** Starts a call, which cannot be killed. The caller runs one call per resource at a time. */
   AgentRun start(AgentCall call) {
     CompletableFuture<Optional<AgentResult>> result;
     if (idle.contains(call.resource())) {

@@ -11,9 +11,9 @@ import io.systole.xml.XmlException;
 import java.util.function.Consumer;
 
 /**
- * The messages between a host and a remote node that it has joined. A {@code <request>} wraps one
- * of the executor's socket. {@code <joined>} has the node's whole journal, and {@code <journal>}
- * its new entries.
+ * The messages between a host and a remote node that it has joined. A {@code <request>} wraps a
+ * request of the executor's socket. {@code <joined>} has the node's whole journal, and {@code
+ * <journal>} its new entries.
  */
 final class RelayMessages {
 
@@ -70,7 +70,7 @@ final class RelayMessages {
                     .with("remedy", error.remedy())));
   }
 
-  /** Passes a {@code <reply>} on. */
+  /** Answers the original request with the remote node's {@code <reply>}. */
   static void answer(ExecutorRequest request, Element reply) {
     if (reply.children().isEmpty()) {
       request

@@ -25,7 +25,7 @@ final class RemoteAgents implements RemoteConnection {
 
   private final Watcher watcher = new RemoteWatcher(link);
 
-  /** Completes when the last message was sent. The next one follows it. */
+  /** Completes when the last message was sent. Each send chains on it, to keep the order. */
   private CompletableFuture<RemoteLink> sent = link;
 
   @FunctionalInterface

@@ -10,13 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * One connection to a remote node, by which its agents run. It is made once and never comes back.
- * The simulator has its own. Safe for any thread.
+ * One connection to a remote node, over which the node's agents run. A lost connection is never
+ * reopened. The simulator has its own implementation. Safe for any thread.
  */
 public interface RemoteConnection {
 
   /**
-   * Begins to connect. Operations wait for that.
+   * Begins to connect. Operations wait until the connection is made.
    *
    * @param news receives the messages of a node that has accepted the join, the first one before
    *     {@link #connected} completes
@@ -24,7 +24,7 @@ public interface RemoteConnection {
    */
   void connect(RemoteDialer dialer, Consumer<Element> news, Runnable lost);
 
-  /** Operations that are under way fail. Their agents go on. */
+  /** Closes the connection. Running operations fail, although their agents keep running. */
   void close();
 
   boolean isLost();
@@ -41,11 +41,11 @@ public interface RemoteConnection {
   /**
    * Runs an agent on a node that has not joined.
    *
-   * @param queued how long the call may wait there behind others
+   * @param queued how long the call may wait on the node behind other calls
    * @return empty if the node answers, but has no result in time
    */
   CompletableFuture<Optional<AgentResult>> run(AgentCall call, Duration queued);
 
-  /** For a node that has not joined. Its watches end with the connection. */
+  /** The watcher for a node that has not joined. Its watches end with the connection. */
   Watcher watcher();
 }

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tries to reach a remote node, with growing pauses, until the timeout of the order is over.
  *
- * @param starts whether the node comes online by it; not so after a hand-over or a restart here
- * @param join is offered to the node. A daemon without an executor ignores it
+ * @param starts whether this connection brings the node online; false after a hand-over or a
+ *     restart of this executor
+ * @param join the join message to offer, which a daemon without an executor ignores
  */
 public record RemoteDialer(
     RoleContext context, OperationOrder order, boolean starts, Optional<Element> join) {
@@ -34,12 +35,12 @@ public record RemoteDialer(
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
   private static final int MAX_PORT = 65_535;
 
-  /** Completes {@code link}. Whoever completes it earlier ends the attempts. */
+  /** Connects and completes {@code link}. Completing it from outside ends the attempts. */
   void dial(CompletableFuture<RemoteLink> link, Consumer<Element> news) {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(order.timeoutMillis());
     CountDownLatch over = new CountDownLatch(1);
     var _ = link.whenComplete((_, _) -> over.countDown());
-    // A peer that sends byte by byte would pass every timeout of the socket.
+    // An overall deadline: a peer that sends byte by byte would evade the socket's timeouts.
     var _ =
         context
             .loop()

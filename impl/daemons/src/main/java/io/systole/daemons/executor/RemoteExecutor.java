@@ -46,7 +46,7 @@ public final class RemoteExecutor {
   private final ExecutorShell shell;
   private final List<Element> unsent = new ArrayList<>();
 
-  /** The cluster node whose orders the machine has, if that has joined. */
+  /** The cluster node whose orders the machine holds; empty if that node has not joined. */
   private Optional<String> host = Optional.empty();
 
   private Optional<Consumer<Element>> connection = Optional.empty();
@@ -82,7 +82,7 @@ public final class RemoteExecutor {
             new Reports());
   }
 
-  /** Whether a {@code <join>} is accepted. Only the host of this very process can resume. */
+  /** Whether a {@code <join>} is accepted. Only this process's last host can resume. */
   public boolean accepts(Element join) {
     return !join.has(RelayMessages.RESUME) || host.equals(join.attribute(RelayMessages.HOST));
   }
@@ -134,8 +134,8 @@ public final class RemoteExecutor {
   }
 
   /**
-   * Runs an agent once, behind the other calls of its resource. A host that has joined has sent
-   * such a call before it knew of that, and has already reported it as lost.
+   * Runs an agent once, after the other calls of its resource. The call fails if the host has
+   * joined: the host sent it before it knew of the join, and has already reported it as lost.
    *
    * @param pausing runs on any thread when the agent begins to wait for the cluster
    */
@@ -190,7 +190,7 @@ public final class RemoteExecutor {
         order, call, (given, pausing) -> pauses.watch(given, agents.start(given), pausing));
   }
 
-  /** All that one event causes goes in one message, so a host never has a part of a step. */
+  /** Queues news. All news of one event go in one message, so a host never sees half a step. */
   private void send(Element news) {
     if (connection.isPresent()) {
       if (unsent.isEmpty()) {
@@ -229,7 +229,7 @@ public final class RemoteExecutor {
 
     @Override
     public void callEnded() {
-      // The host sees that in the journal.
+      // The host learns of the call's end from the journal.
     }
   }
 

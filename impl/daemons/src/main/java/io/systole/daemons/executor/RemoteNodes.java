@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The remote nodes that this node holds: the operations of {@code ocf:pacemaker:remote}, and a
- * {@link HeldNode} per connection. For the event loop alone, except {@link #perform}.
+ * The remote nodes that this node hosts: the operations of {@code ocf:pacemaker:remote}, and a
+ * {@link HeldNode} per connection. Only the event loop may use this, except {@link #perform}.
  */
 final class RemoteNodes {
 
@@ -36,10 +36,10 @@ final class RemoteNodes {
   private final Supplier<RemoteConnection> connections;
   private final Map<String, HeldNode> held = new TreeMap<>();
 
-  /** They serve the remote node's tools until the next cluster node has connected. */
+  /** Migrated connections. They serve the remote node's tools until the next host connects. */
   private final Map<String, RemoteConnection> handedOver = new TreeMap<>();
 
-  /** The parts of the node's own executor that those of remote nodes share. */
+  /** The parts of this node's executor that the executors of remote nodes share. */
   record Local(
       AgentDescriptions descriptions,
       NodeExecutor.Listener listener,
@@ -51,9 +51,7 @@ final class RemoteNodes {
     this.connections = connections;
   }
 
-  /**
-   * Connects again where the executor before this one was connected. The cluster notices nothing.
-   */
+  /** Restores the connections of the previous executor process, unnoticed by the cluster. */
   void resume() throws RoleException {
     for (ManagedResource resource : own().state().resources().values()) {
       Optional<OperationOrder> order = resource.connection();
@@ -87,7 +85,7 @@ final class RemoteNodes {
     return known.executor();
   }
 
-  /** A {@code <remote-node>} with the history of each. */
+  /** A {@code <remote-node>} with the history of each hosted node. */
   ImmutableList<Element> histories() {
     ImmutableList.Builder<Element> all = ImmutableList.builder();
     held.forEach((name, node) ->
@@ -103,7 +101,7 @@ final class RemoteNodes {
     return all.build();
   }
 
-  /** An event with the claims of the remote node, if it reports that a connection has begun. */
+  /** Adds the remote node's claims to an event that reports the start of its connection. */
   Element withClaims(Element executed) {
     boolean begun =
         executed.child("lrm_resource").filter(RemoteConnections::isConnection).isPresent()
@@ -165,7 +163,7 @@ final class RemoteNodes {
       return done(probe ? OcfExitCode.NOT_RUNNING : OcfExitCode.OK, "");
     }
     if (node != null && probe && node.connection().isLost()) {
-      // No stop follows such a probe. The failed monitors would go on reporting beside a new host.
+      // Disconnect now: no stop follows, and failed monitors would report beside a new host.
       return disconnect(order.resource()).thenCompose(_ -> done(OcfExitCode.NOT_RUNNING, ""));
     }
     return node == null
@@ -173,7 +171,7 @@ final class RemoteNodes {
         : timed(node.connection().poke(Duration.ofMillis(order.timeoutMillis())));
   }
 
-  /** The wait for a silent node is part of an outage. */
+  /** Sets a result's duration, since the wait for a silent node is part of an outage. */
   private CompletableFuture<AgentResult> timed(CompletableFuture<AgentResult> answer) {
     Duration before = context.platform().elapsed();
     return answer.thenApply(one ->
@@ -201,7 +199,7 @@ final class RemoteNodes {
         });
   }
 
-  /** Operations that are under way fail, and are reported first. */
+  /** Closes a connection. Running operations fail, and are reported before this completes. */
   private CompletableFuture<AgentResult> disconnect(String name) {
     Optional<HeldNode> node = Optional.ofNullable(held.get(name));
     node.ifPresent(HeldNode::disconnect);

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  */
 final class RemoteRelay implements NodeExecutor {
 
-  /** How often a remote node with work is asked whether it lives. */
+  /** How often a remote node with operations is checked for liveness. */
   private static final Duration POKE_INTERVAL = Duration.ofSeconds(30);
 
   private static final IpcError NO_JOURNAL =
@@ -53,7 +53,7 @@ final class RemoteRelay implements NodeExecutor {
   private final RelayedSecrets secrets;
   private final EventLoop.Timer pokes;
 
-  /** By id. They are sent once the remote node has answered the join. */
+  /** The pending requests, by id. They are sent once the remote node has answered the join. */
   private final Map<Long, Passed> unanswered = new TreeMap<>();
 
   /** By transition key, the orders that were reported as cancelled when the host resumed. */
@@ -64,7 +64,7 @@ final class RemoteRelay implements NodeExecutor {
   private Epoch epoch;
   private ExecutorState reported;
 
-  /** The reported state with the orders that are on their way. The host's journal has it. */
+  /** The reported state plus the unanswered orders. The host's journal stores this state. */
   private ExecutorState presumed;
 
   private long requests;
@@ -87,7 +87,7 @@ final class RemoteRelay implements NodeExecutor {
           .map(ValidationCall::read);
     }
 
-    /** A monitor does no harm if it begins unseen, and there may be thousands. */
+    /** The order, if it changes a resource. Monitors are harmless, and may be thousands. */
     Optional<OperationOrder> change() {
       return order.filter(one -> !one.operation().name().matches("monitor|cancel|(lrm_)?delete"));
     }
@@ -192,7 +192,7 @@ final class RemoteRelay implements NodeExecutor {
     return joined;
   }
 
-  /** The requests that somebody else has to answer when the relay is closed. */
+  /** The pending requests, which the caller must answer after closing the relay. */
   List<ExecutorRequest> unanswered() {
     return unanswered.values().stream().map(Passed::request).toList();
   }
@@ -248,7 +248,7 @@ final class RemoteRelay implements NodeExecutor {
     new TreeMap<>(unanswered).forEach(this::send);
   }
 
-  /** A controller repeats its orders to a new executor. One that counts as cancelled stays so. */
+  /** Sends a request. A repeated order that was reported as cancelled gets that result again. */
   private void send(long id, Passed passed) {
     Optional<Entry> end = passed.order().map(order -> cancelled.get(order.key().toString()));
     if (end.isPresent()) {
@@ -276,7 +276,7 @@ final class RemoteRelay implements NodeExecutor {
     request.fail().accept(ExecutorMessages.staleEpoch(request.body(), epoch));
   }
 
-  /** Adds entries to the host's journal, and then the resources for which it presumes more. */
+  /** Appends entries to the host's journal, then the presumed state of affected resources. */
   private void remember(List<Element> entries, Set<String> touched) {
     Set<String> differing = new TreeSet<>(touched);
     unanswered
@@ -317,7 +317,7 @@ final class RemoteRelay implements NodeExecutor {
     listener.publish(executed);
   }
 
-  /** A silent node loses its connection after the shortest timeout of its operations. */
+  /** Checks liveness. A silent node is cut off after the shortest timeout of its operations. */
   private void poke() {
     Stream.concat(
             ExecutorCopy.orders(presumed).map(OperationOrder::timeoutMillis),

@@ -92,7 +92,7 @@ final class RemoteRequests {
     }
   }
 
-  /** The cluster moves the resources away and disconnects. Then the process ends. */
+  /** Asks the cluster to move the resources away and to disconnect. Then the process ends. */
   void leave() {
     holder.ifPresentOrElse(
         channel -> {

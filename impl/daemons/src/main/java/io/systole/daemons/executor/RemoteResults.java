@@ -41,7 +41,7 @@ final class RemoteResults {
         Lrmd.number(told, "lrmd_exec_rc", OcfExitCode.ERROR.code()),
         PlainText.line(told.attribute("lrmd_rsc_exit_reason", "")),
         Output.NONE,
-        // The protocol has one field for both streams, and agents log to the second.
+        // The protocol has one field for both streams, and agents log to standard error.
         new Output(told.attribute("lrmd_rsc_output", ""), 0),
         Duration.ofMillis(Math.max(0, Lrmd.number(told, "lrmd_exec_time", 0))));
   }

@@ -15,7 +15,7 @@ final class RemoteStartState {
 
   private RemoteStartState() {}
 
-  /** Returns when the CIB has the state, so that the node is never online without it. */
+  /** Writes the state to the CIB and waits, so that the node is never online without it. */
   static void record(RoleContext context, String node, String state) throws IOException {
     Optional<String> standby = StartState.standby(node, state, context.log());
     if (standby.isEmpty()) {

@@ -11,11 +11,11 @@ import io.systole.xml.Element;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Carries watches to a remote node that has not joined. Both ends are here. */
+/** Carries watches to a remote node that has not joined. This class has the code of both ends. */
 final class RemoteWatcher implements Watcher {
   private static final int MAX_CHARACTERS = 400;
 
-  /** Completes when the last request was sent. The next one follows it. */
+  /** Completes when the last request was sent. Each request chains on it, to keep the order. */
   private CompletableFuture<RemoteLink> link;
 
   RemoteWatcher(CompletableFuture<RemoteLink> link) {

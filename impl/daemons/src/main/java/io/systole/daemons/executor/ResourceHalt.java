@@ -30,10 +30,10 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Ends all resources of a node that has no daemons any more, because another node may have started
- * them already. All processes that agents have started are killed first. Then the agents are asked
- * to stop what is no process, such as an address or a mounted file system: all at the same time,
- * since the order in which a node should stop its resources matters less than how long it takes.
+ * Ends all resources of a node whose daemons have ended, because another node may have started the
+ * resources already. First it kills all processes that agents have started. Then the agents stop
+ * the rest, such as addresses and mounted file systems. All stops run in parallel, since speed
+ * matters more here than the sequence of the stops.
  */
 public final class ResourceHalt {
 
@@ -48,7 +48,7 @@ public final class ResourceHalt {
     this.log = log;
   }
 
-  /** Returns when the resources have ended, or when their agents have had their time. */
+  /** Returns when the resources have ended, or when their agents have timed out. */
   public static void run(NodeConfiguration configuration, Logger log) {
     ResourceHalt halt = new ResourceHalt(configuration, log);
     halt.killProcesses();
@@ -89,7 +89,7 @@ public final class ResourceHalt {
             .ifPresent(order -> stops.put(resource.id(), stop(agents, order)));
       }
       stops.forEach((resource, stop) -> report(resource, stop.join()));
-      // The next executor has to look what is there, as after a restart of the machine.
+      // The next executor must probe all resources, as after a reboot.
       store.forgetAllButClaims(
           known, id -> Optional.ofNullable(stops.get(id)).filter(s -> s.join().isOk()).isEmpty());
     } catch (RoleException e) {

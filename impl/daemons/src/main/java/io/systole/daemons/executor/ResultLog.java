@@ -11,7 +11,7 @@ import io.systole.xml.Element;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Logs the operations of one node. A line names the node if it is a remote one. */
+/** Logs the operations of one node. The lines of a remote node begin with its name. */
 final class ResultLog {
   private final Logger log;
   private final AgentLog agentLog;
@@ -43,7 +43,7 @@ final class ResultLog {
                 : ": " + executed.attribute("exec-time", "") + " ms is near its timeout"));
   }
 
-  /** Logs the standard error of an agent. That of a recurring one is logged when it changes. */
+  /** Logs an agent's standard error; for a recurring operation, only when the text changes. */
   void errors(OperationOrder order, Output errors) {
     String subject = place + order.resource() + "_" + order.operation();
     if (order.operation().isRecurring()) {
@@ -70,7 +70,7 @@ final class ResultLog {
         });
   }
 
-  /** The same with the agent's standard error, for a result that another process has had. */
+  /** Logs an {@code <executed>} from a remote executor, with the agent's standard error. */
   void writeWithErrors(Element executed) {
     executed
         .child("errors")

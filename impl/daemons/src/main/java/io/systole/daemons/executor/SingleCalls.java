@@ -18,13 +18,13 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * On a remote node: makes orders of the calls of a host that does not join. Their parameters may
- * have secrets, so they stay here and out of the journal.
+ * On a remote node: turns the calls of a host that does not join into orders. The parameters may
+ * have secrets, so they stay in this class and out of the journal.
  */
 final class SingleCalls {
   private static final String COORDINATOR = "single-calls";
 
-  /** By transition key. The machine bounds their number. */
+  /** The pending calls, by transition key. The executor's machine bounds their number. */
   private final Map<String, Awaited> awaited = new ConcurrentHashMap<>();
 
   private long orders;
@@ -46,7 +46,7 @@ final class SingleCalls {
         ImmutableSortedMap.of(OperationOrder.ADMITTED, OperationOrder.BY_HOST));
   }
 
-  /** Starts the agent of any order: that of a single call as its host has asked. For any thread. */
+  /** Starts an order's agent; a single call gets its host's parameters. For any thread. */
   AgentRun start(
       OperationOrder order, AgentCall marked, BiFunction<AgentCall, Runnable, AgentRun> agents) {
     if (!order.key().coordinator().equals(COORDINATOR)) {
@@ -71,7 +71,7 @@ final class SingleCalls {
     return new AgentRun(run.result().whenComplete((end, _) -> one.result().set(end)), run::cancel);
   }
 
-  /** Reports the end of an order, if it is a single call. The reason counts if no agent has run. */
+  /** Reports the end of an order, if it is a single call. The reason is used if no agent ran. */
   void ended(String key, String reason) {
     Awaited one = awaited.remove(key);
     if (one != null) {

@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Answers {@code <pause-timeout>}: an agent's command waits for the cluster, until its connection
- * ends. The connection is cut when the operation ends, so that the command does not write later.
+ * Answers {@code <pause-timeout>}: pauses an operation's timeout while a command of its agent waits
+ * for the cluster. The pause lasts until the command's connection ends. The connection is cut when
+ * the operation ends, so that the command does not write later.
  *
  * <p>Safe to use from any thread.
  */
@@ -27,7 +28,7 @@ final class TimeoutPauses {
   private static final IpcError NOT_RUNNING =
       new IpcError("no-such-operation", "no operation of this resource runs", "none is needed");
 
-  /** By resource, since each has one operation at a time. */
+  /** The running operations, by resource. A resource has one operation at a time. */
   private final Map<String, Operation> running = new HashMap<>();
 
   private final Map<Peer, Operation> paused = new LinkedHashMap<>();
@@ -68,7 +69,7 @@ final class TimeoutPauses {
     Optional.ofNullable(paused.remove(peer)).ifPresent(operation -> operation.pauses().end());
   }
 
-  /** Returns the commands that still wait. */
+  /** Forgets an ended operation, and returns the connections of its commands that still wait. */
   private synchronized List<Peer> ended(Operation operation) {
     running.remove(operation.call().resource(), operation);
     return List.copyOf(Maps.filterValues(paused, operation::equals).keySet());

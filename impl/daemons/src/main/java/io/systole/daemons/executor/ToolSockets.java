@@ -50,7 +50,7 @@ final class ToolSockets {
     }
   }
 
-  /** Conversations do not outlast a connection. */
+  /** Switches to another connection, and cuts off all sessions of the previous connection. */
   void use(Optional<MessageChannel> next) {
     sessions.values().forEach(session -> session.peer().cutOff(NOT_CONNECTED));
     sessions.clear();

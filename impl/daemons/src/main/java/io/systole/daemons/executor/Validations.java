@@ -28,12 +28,12 @@ import java.util.logging.Level;
 
 /**
  * Runs {@code validate-all} for previews. The executor's machine sees none of these calls, so they
- * take none of its places and leave no history. A call gives way to each operation of its resource
- * but a monitor, and begins again afterwards. For the event loop alone.
+ * do not count against its limit and leave no history. A call is killed when its resource has an
+ * operation other than a monitor, and begins again afterwards. Only the event loop may use this.
  */
 final class Validations {
 
-  /** From the request to its answer. Less than half of a client's limit: it may ask twice. */
+  /** The longest time to answer. Under half a client's timeout, as a client may ask twice. */
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private static final int MAX_RUNNING = 4;
@@ -43,10 +43,10 @@ final class Validations {
   private final Operations.Site site;
   private final Predicate<String> isChanging;
 
-  /** The oldest first. */
+  /** The unanswered requests, the oldest first. */
   private final List<Open> open = new ArrayList<>();
 
-  /** Counts down, so that no mark is that of an operation. */
+  /** Counts down, so that no validation has the mark of an operation. */
   private long lastCallId;
 
   /**
@@ -69,7 +69,7 @@ final class Validations {
     }
   }
 
-  /** Ends the calls that have to give way, and begins those that may run. */
+  /** Kills the calls whose resource is changing, and begins the calls that may run. */
   void proceed() {
     open.stream().filter(one -> isChanging.test(one.call.resource())).forEach(Open::kill);
     for (Open next : List.copyOf(open)) {
@@ -92,7 +92,7 @@ final class Validations {
     return ValidationResult.unknown(reason);
   }
 
-  /** A missing agent would fail a start too, so that is a verdict. A crash or a kill is none. */
+  /** A missing agent is a verdict, as a start would fail too. A crash or kill is no verdict. */
   private static ValidationResult verdict(AgentResult result) {
     return result.status() == OperationStatus.DONE
             || result.status() == OperationStatus.NOT_INSTALLED
@@ -100,7 +100,7 @@ final class Validations {
         : unknown(result.reason());
   }
 
-  /** A request without an answer. */
+  /** A request that is not answered yet. */
   private final class Open {
     final ValidationCall call;
     Optional<AgentRun> run = Optional.empty();
@@ -116,7 +116,7 @@ final class Validations {
       this.deadline = context.loop().after(LIMIT, "end of validation", this::overdue);
     }
 
-    /** Many agents answer an unknown action with the status of a wrong parameter. */
+    /** Reads the meta-data first: many agents report an unknown action as a bad parameter. */
     void begin() {
       start("meta-data", ImmutableSortedMap.of(), this::described);
     }
@@ -130,7 +130,7 @@ final class Validations {
       kill();
       deadline.cancel();
       open.remove(this);
-      // The agent's words may quote a mistyped password, which no rule recognises.
+      // Log only the status: the agent's text may quote a mistyped password that no rule hides.
       String end = result.exitCode().map(code -> "status " + code).orElse("no verdict");
       context.log().info(PlainText.line("validate-all of " + call.resource() + ": " + end));
       request.reply().accept(result.toXml());

@@ -45,7 +45,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 
-/** The fence agents of this node, whose results come to the event loop. */
+/** Runs the fence agents of this node, and passes their results to the event loop. */
 final class DeviceAgents implements AutoCloseable {
 
   /** How long an agent may take to report which nodes it can fence. */
@@ -58,7 +58,7 @@ final class DeviceAgents implements AutoCloseable {
   private final Told told;
   private final Map<AgentRun, String> running = new ConcurrentHashMap<>();
 
-  /** Questions that need the metadata which agents are being asked for. For the loop alone. */
+  /** Questions that wait for the agents' metadata. Only the event loop may use this. */
   private final List<Runnable> afterMetadata = new ArrayList<>();
 
   private int learning;
@@ -105,7 +105,7 @@ final class DeviceAgents implements AutoCloseable {
         terms.timeout());
   }
 
-  /** Uses devices one after another, whatever comes of each. */
+  /** Runs the devices one after another, whatever the result of each. */
   void runAll(List<SelfFencing.Use> uses, Runnable ended) {
     if (uses.isEmpty()) {
       ended.run();
@@ -119,8 +119,8 @@ final class DeviceAgents implements AutoCloseable {
   }
 
   /**
-   * Asks an agent whether it can fence a node. One that fails to list its targets is asked for the
-   * state of this one.
+   * Asks an agent whether it can fence a node. If the agent fails to list its targets, it is asked
+   * for that node's status.
    */
   void ask(FencingEffect.AskDevice ask) {
     if (learning > 0 && ask.device().unfencing() == Unfencing.UNKNOWN) {
@@ -173,9 +173,9 @@ final class DeviceAgents implements AutoCloseable {
   }
 
   /**
-   * Something that an agent can do without turning a node off or on.
+   * An agent action that turns no node off or on.
    *
-   * @param target the node that it is about, if it is about one
+   * @param target the target node, if the action needs one
    */
   record Test(FenceAction action, Optional<NodeName> target, Duration timeout) {}
 
@@ -201,7 +201,7 @@ final class DeviceAgents implements AutoCloseable {
             .findFirst());
   }
 
-  /** Learns what the agents of these devices can do, on a thread of its own. */
+  /** Reads the abilities of the devices' agents from their metadata, on a separate thread. */
   void learn(FencingConfiguration configuration, Consumer<AgentAbilities> learned) {
     ImmutableSortedSet<String> names =
         configuration.devices().values().stream()
@@ -228,7 +228,7 @@ final class DeviceAgents implements AutoCloseable {
     }
   }
 
-  /** Agents that run are left alone: what they have begun is better ended than cut off. */
+  /** Leaves running agents alone: it is safer to let a begun fencing finish. */
   @Override
   public void close() {
     running.forEach((run, what) ->
@@ -342,7 +342,7 @@ final class DeviceAgents implements AutoCloseable {
         || names.contains(Ascii.toLowerCase(target.node()));
   }
 
-  /** Whether the agent knows the plug: on and off are answers, anything else is none. */
+  /** Whether the agent knows the target's plug, that is, reports it as on or off. */
   private static boolean hasStatus(AgentResult result) {
     return PowerStatus.of(result) != PowerStatus.FAILED;
   }

@@ -55,7 +55,7 @@ final class DeviceQuestions {
   /**
    * Answers a question; the answer may take as long as an agent.
    *
-   * @throws IllegalArgumentException if it is not one that this version knows
+   * @throws IllegalArgumentException if this version does not know the question
    */
   void ask(Element question, Reply reply) {
     switch (question.name()) {

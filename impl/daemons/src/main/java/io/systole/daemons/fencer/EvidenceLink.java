@@ -19,20 +19,21 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * The sockets and the group of recovery on evidence. Unlike the fencer's other groups it comes and
- * goes with an option, and its failure ends no process. Its calls run in order on a worker.
+ * The sockets and the group of recovery on evidence. Unlike the fencer's other groups, this group
+ * exists only while the option is on, and its failure ends no process. The calls run in order on a
+ * worker.
  */
 final class EvidenceLink {
   private static final String GROUP = "evidence";
 
-  /** Next to Corosync's ports. The embedded engine's port is used as it is, since that is TCP. */
+  /** The UDP port beside Corosync's ports. The embedded engine's TCP port number is reused. */
   private static final int PORT_BESIDE_COROSYNC = 5404;
 
   private final RoleContext context;
   private final Executor worker;
   private final Listener listener;
 
-  /** The worker alone uses these three. */
+  /** Only the worker uses this field and the next two. */
   private final List<Datagrams> sockets = new ArrayList<>();
 
   private Optional<ClusterEngine> engine = Optional.empty();
@@ -65,9 +66,7 @@ final class EvidenceLink {
     worker.execute(() -> group.ifPresent(joined -> joined.multicast(message)));
   }
 
-  /**
-   * @param ended receives the reason if the engine goes on waiting
-   */
+  /** @param ended receives the reason if the engine refuses to expel the nodes */
   void expel(View view, ImmutableSortedSet<NodeName> lost, Consumer<Optional<String>> ended) {
     worker.execute(() -> {
       try {

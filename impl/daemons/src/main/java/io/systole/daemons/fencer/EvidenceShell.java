@@ -25,13 +25,13 @@ import java.util.concurrent.Executor;
 
 /** The shell of {@link EvidenceMachine} while the option is on. For the fencer's event loop. */
 final class EvidenceShell implements EvidenceLink.Listener {
-  /** Between two queries about a node, and between two attempts of the engine. */
+  /** The first pause between power queries for a node, and the pause between expulsions. */
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
   /** The pause between queries doubles while a node stays silent. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(32);
 
-  /** Shorter than {@link #FIRST_PAUSE}, so that it never ends a later attempt. */
+  /** The wait for the peers' grants. Below {@link #FIRST_PAUSE}, so it ends no later attempt. */
   private static final Duration PATIENCE_LIMIT = Duration.ofMillis(900);
 
   private final RoleContext context;
@@ -65,7 +65,7 @@ final class EvidenceShell implements EvidenceLink.Listener {
     return () -> ofThisView.ifPresent(beats -> beats.fenced(target));
   }
 
-  /** The {@code <evidence-obstacle>} that keeps this node from getting evidence. */
+  /** The {@code <evidence-obstacle>} with the reason why this node gets no evidence, if any. */
   Optional<Element> obstacle() {
     return failure
         .map(reason -> obstacle(reason, "mend that, and restart Systole on this node"))

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.logging.Level;
 
-/** Carries out what {@link RequestMachine} decides. For the role's event loop alone. */
+/** The shell of {@link RequestMachine}. Only the role's event loop may use it. */
 final class FenceRequests {
 
   private static final RequestMachine MACHINE = new RequestMachine();

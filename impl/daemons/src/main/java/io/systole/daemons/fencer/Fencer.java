@@ -61,7 +61,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.logging.Level;
 
-/** A fencer at work. For the role's event loop alone. */
+/** The running fencer. Only the role's event loop may use it. */
 final class Fencer {
 
   private static final String GROUP = "fencing";
@@ -81,7 +81,7 @@ final class Fencer {
   private final KeyedTimers<FencingTimer> timers;
   private final Map<Long, Reply> waiting = new HashMap<>();
 
-  /** For each fencing that has not ended, whether the last call of a device here has succeeded. */
+  /** Per running fencing and device, whether this node's last call of the device succeeded. */
   private final Table<OperationId, String, Boolean> used = HashBasedTable.create();
 
   private Element configured = Element.of("devices");
@@ -141,7 +141,6 @@ final class Fencer {
     subscribers.remove(peer);
   }
 
-  /** A client asks. */
   void requested(IpcRequest request) {
     Element body = request.body();
     try {
@@ -173,8 +172,8 @@ final class Fencer {
   }
 
   /**
-   * The devices count at once, with what is known of their agents so far. The agents are asked for
-   * their metadata meanwhile, which counts as soon as it is there; the answer is sent after that.
+   * Takes new devices into use at once, with the agent metadata that are known so far. Fresh
+   * metadata are read in the background and applied. The request is answered after that.
    */
   private void configure(IpcRequest request, Element devices) {
     Epoch epoch =
@@ -206,7 +205,7 @@ final class Fencer {
     }
   }
 
-  /** The devices that count now, to be changed by hand under the present epoch. */
+  /** The present devices with the present epoch, as the basis for a manual change. */
   private Element known() {
     Element.Builder known = configured.toBuilder();
     state()
@@ -227,7 +226,7 @@ final class Fencer {
     }
   }
 
-  /** A client asks by way of its node's fencer. */
+  /** Handles a client's request that its node's fencer has passed to this node. */
   private void asked(Element question, Reply reply) {
     if (question.is("fence")) {
       fence(question, question.attribute("client", ""), reply);
@@ -269,7 +268,7 @@ final class Fencer {
   }
 
   private void epochSeen(Epoch epoch) {
-    // A lesser one is refused, which is all that is to be done about it.
+    // The machine refuses an older epoch, and that refusal needs no handling.
     local(new FencingEvent.EpochSeen(epoch), "epoch");
   }
 
@@ -366,8 +365,8 @@ final class Fencer {
   }
 
   /**
-   * Each new fencer finds the fencings of its boot in the history. A mark keeps them from ending a
-   * node that an administrator has started again.
+   * Whether a fencing of this boot is reported for the first time. Each new fencer finds it in the
+   * history. A marker file keeps it from ending a node that an administrator has started again.
    */
   private boolean isFirstReport(FencingRecord record) {
     Disk disk = context.platform().disk();
@@ -438,7 +437,7 @@ final class Fencer {
     }
   }
 
-  /** The group of the fencers. */
+  /** Receives the views and messages of the fencers' group. */
   private final class Members implements EngineListener {
 
     @Override

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Turns recovery on evidence on and off. Until it is first turned on it has no thread, file, socket
- * or timer. For the fencer's event loop alone.
+ * Turns recovery on evidence on and off. Until the option is first turned on, it uses no thread,
+ * file, socket or timer. Only the fencer's event loop may use this.
  */
 final class FencerEvidence {
   private final RoleContext context;
@@ -44,12 +44,12 @@ final class FencerEvidence {
     }
   }
 
-  /** For the answer {@code <known-devices>}. */
+  /** The obstacle to evidence, if any, for the answer {@code <known-devices>}. */
   List<Element> report() {
     return shell.flatMap(EvidenceShell::obstacle).stream().toList();
   }
 
-  /** Corosync can gain and lose links while it runs. */
+  /** Reopens the shell when the addresses change: Corosync can gain and lose links at run time. */
   private void followLinks() {
     List<String> before = links;
     links = links();

@@ -29,7 +29,7 @@ final class FencerMessages {
 
   private static final Duration LONGEST_TIMEOUT = Duration.ofDays(1);
 
-  /** The answer to a node that has fenced itself and can still read it. */
+  /** The error when this node has tried to fence itself and is still running. */
   static final IpcError STILL_ON =
       new IpcError(
           "still-on",
@@ -81,7 +81,7 @@ final class FencerMessages {
         : name + " (" + request.peer().credentials().user() + ")";
   }
 
-  /** How long a request waits before it counts. */
+  /** How long to wait before the request is acted on. */
   static Duration delay(Element body) {
     return body.has("delay-millis") ? millis(body, "delay-millis") : Duration.ZERO;
   }
@@ -95,7 +95,7 @@ final class FencerMessages {
         new Epoch(number(body, "epoch"), new NodeName(body.attribute("coordinator", ""))));
   }
 
-  /** All that is known, oldest first. */
+  /** All known fencing operations, oldest first. */
   static Element history(FencingHistory history, Optional<Epoch> epoch) {
     Element.Builder told = Element.builder("fence-operations");
     epoch.ifPresent(seen -> EpochCodec.write(seen, "epoch", "coordinator", told));
@@ -103,7 +103,7 @@ final class FencerMessages {
         .build();
   }
 
-  /** The fencings that still count, unless they were cleared from the history. */
+  /** The ages of the fencings that are still valid and were not cleared from the history. */
   static Element ages(FencingWitness witness, FencingHistory visible, Duration now) {
     return Element.builder("fencing-ages")
         .children(
@@ -121,7 +121,7 @@ final class FencerMessages {
         .build();
   }
 
-  /** Why a request was refused, in words. */
+  /** The error that explains why a request was refused. */
   static IpcError error(Refusal refusal, FencingState state) {
     String code = refusal.name().toLowerCase(Locale.ROOT).replace('_', '-');
     if (refusal == FencingRefusal.STALE_EPOCH) {
@@ -152,7 +152,7 @@ final class FencerMessages {
     return new IpcError(code, "the fencer refused: " + code, "see the fencer's log");
   }
 
-  /** How long a client gives the agents. */
+  /** The timeout that a request sets for the agents. */
   static Duration timeout(Element body) {
     return body.has("timeout-millis") ? millis(body, "timeout-millis") : DEFAULT_TIMEOUT;
   }

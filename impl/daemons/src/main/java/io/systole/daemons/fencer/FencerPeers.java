@@ -20,8 +20,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Passes requests of this node's clients to the fencers of other nodes, and sends them what was
- * cleared. A fencer that does not join this group can fence all the same.
+ * Passes requests of this node's clients to the fencers of other nodes, and shares which history
+ * entries were cleared. A fencer that does not join this group can still fence.
  *
  * <p>Messages: {@code <question number="" node="">}, {@code <answer number="" node="">}, each with
  * the question or the answer inside, {@code <refusal number="" node="" code="" reason=""
@@ -71,7 +71,7 @@ final class FencerPeers implements EngineListener {
     return machine.anyOther(state);
   }
 
-  /** The history without what was cleared. */
+  /** The history without the cleared operations. */
   FencingHistory visible(FencingHistory history) {
     return cleared.visible(history);
   }
@@ -113,7 +113,7 @@ final class FencerPeers implements EngineListener {
 
   @Override
   public void disconnected(String reason) {
-    // The group of the fencing protocol is cut off with this one, and ends the process.
+    // The fencing group is disconnected at the same time, and its listener ends the process.
   }
 
   private void answer(NodeName sender, Element message) {

@@ -34,10 +34,10 @@ import java.util.logging.Level;
 /** The shell of {@link WatchdogMachine}. For the fencer's event loop alone. */
 final class FencerWatchdog implements EngineListener {
 
-  /** Only fencers of nodes with a watchdog join it. */
+  /** The group of the fencers whose node has a watchdog. */
   static final String GROUP = "watchdog";
 
-  /** A hanging engine answers no request. Beyond this number the oldest gets no lease. */
+  /** The most pending lease requests, as when the engine hangs. The oldest is then refused. */
   static final int MAX_REQUESTS = 16;
 
   private final RoleContext context;
@@ -86,7 +86,7 @@ final class FencerWatchdog implements EngineListener {
     return permits;
   }
 
-  /** The supervisor asks whether it may feed. */
+  /** Answers the supervisor's request for a lease to feed the watchdog. */
   void lease(Reply reply) {
     if (requests.size() == MAX_REQUESTS) {
       answer(requests.firstKey(), Lease.WITHHELD);
@@ -112,7 +112,7 @@ final class FencerWatchdog implements EngineListener {
     step(new WatchdogEvent.WaitOrdered(number, target, length));
   }
 
-  /** Looks at an order of the fencing protocol, which may concern this node. */
+  /** Passes an order of the fencing protocol to the machine, if it targets this watchdog. */
   void orderSeen(FencingMessage.Execute order) {
     if (order.device().equals(WatchdogTargets.DEVICE)
         && order.aim().target().equals(context.node())
@@ -121,7 +121,7 @@ final class FencerWatchdog implements EngineListener {
     }
   }
 
-  /** This node is alone, and no other device has switched it off. */
+  /** Fences this node by its watchdog: it is alone, and no other device has turned it off. */
   void fenceSelf() {
     if (permits.refusal(context.node()).isEmpty()) {
       step(new WatchdogEvent.SelfFenced());
@@ -184,7 +184,7 @@ final class FencerWatchdog implements EngineListener {
     }
   }
 
-  /** A refusal can change while the wait lasts, as after a reload of Corosync. */
+  /** Ends a wait. Checks the permit again, since a reload of Corosync may have revoked it. */
   private void end(long number, Optional<String> ownFailure) {
     timers.cancel(number);
     limits.cancel(number);
@@ -192,7 +192,7 @@ final class FencerWatchdog implements EngineListener {
     if (order != null) {
       Optional<String> failure =
           ownFailure.or(() -> permits.refusal(order.aim().target()).map(WatchdogRefusal::message));
-      // The order has used up its time, so the fencing protocol does not repeat it.
+      // Report the whole timeout as used, so that the fencing protocol does not retry.
       FencingEvent.AgentFinished event =
           new FencingEvent.AgentFinished(
               order.call(),

@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Writes or verifies the heartbeats of one node in one view. A heartbeat has the id of the key, a
- * growing number, a note or nothing, and an HMAC-SHA256 of all that.
+ * Signs or verifies the heartbeats of one node in one view. A heartbeat has the id of the key, a
+ * sequence number, an optional note, and an HMAC-SHA256 over those fields.
  */
 final class HeartbeatSeal {
   static final int KEY_BYTES = 32;
@@ -39,8 +39,8 @@ final class HeartbeatSeal {
   }
 
   /**
-   * Returns the text, unless the heartbeat has another key, was changed, or is not the newest. The
-   * sockets of all links call it.
+   * Returns the note, unless the heartbeat has another key, was changed, or is not the newest. The
+   * threads of all sockets call this.
    */
   synchronized Optional<String> open(byte[] heartbeat) {
     int end = heartbeat.length - MAC_BYTES;

@@ -29,18 +29,18 @@ import java.util.stream.Stream;
 final class Heartbeats {
   static final Duration INTERVAL = Duration.ofMillis(100);
 
-  /** Counted in own ticks, so that a pause of this node makes no peer silent. */
+  /** The ticks that a peer may miss. Local ticks, so a pause of this node blames no peer. */
   private static final int MAX_MISSED = 3;
 
-  /** A fencing is repeated in so many heartbeats. The engine delivers nothing at that time. */
+  /** How many heartbeats repeat a successful fencing. The engine delivers nothing then. */
   private static final int FENCING_REPEATS = 50;
 
   private static final int FIRST_HEARTBEAT_TICKS = 100;
 
-  /** After so many ticks of silence, a question about the heartbeats names a peer. */
+  /** The ticks of silence after which a peer's heartbeats are reported as missing. */
   private static final int REPORTED_TICKS = 20;
 
-  // A heartbeat's note is the name of a fenced node, or one of these and the id of a request.
+  // A heartbeat's note is the name of a fenced node, or one of these prefixes and a request id.
   private static final String ASK = "ask-patience ";
   private static final String GRANT = "grant-patience ";
 
@@ -137,7 +137,7 @@ final class Heartbeats {
     }
   }
 
-  /** Makes this node patient, and asks all peers for the same. */
+  /** Raises the consensus time of this node's engine, and asks all peers to raise theirs. */
   void askForPatience() {
     requests++;
     patience.begin(() -> {});
@@ -148,12 +148,12 @@ final class Heartbeats {
     return requests + "@" + context.node();
   }
 
-  /** An upper bound for the age of the node's last heartbeat, or else of the view. */
+  /** An upper bound for the age of the node's last heartbeat; without one, for the view's age. */
   Duration silenceOf(NodeName node) {
     return INTERVAL.multipliedBy(ticks - lastTicks.getOrDefault(node, 0L) + 1);
   }
 
-  /** The peers that have announced heartbeats, of which none has arrived lately. */
+  /** The peers that have announced heartbeats, but from which none has arrived lately. */
   List<NodeName> missing() {
     return senders.keySet().stream()
         .filter(node -> ticks - lastTicks.getOrDefault(node, 0L) > REPORTED_TICKS)
@@ -217,7 +217,7 @@ final class Heartbeats {
     }
   }
 
-  /** Sends on each link. The seal of the receiver admits the copy that arrives first. */
+  /** Sends a heartbeat on each link. The receiver accepts only the copy that arrives first. */
   private void send(String note) {
     byte[] heartbeat = own.seal(note);
     for (Sender peer : senders.values()) {

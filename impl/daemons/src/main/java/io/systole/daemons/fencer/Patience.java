@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Keeps this node's engine patient for one attempt to expel a node. Corosync reads its consensus
- * time when a gather begins, so the patience need not last as long as the gather. For the fencer's
- * event loop.
+ * Raises the consensus time of this node's engine for one attempt to expel a node. Corosync reads
+ * that time when a gather (its membership round) begins, so the raise need not last as long as the
+ * gather. Only the fencer's event loop may use this.
  */
 final class Patience {
-  /** Longer than the wait for the peers and the engine's attempt together. */
+  /** How long the raise lasts: longer than the wait for the peers plus the engine's attempt. */
   private static final Duration LENGTH = Duration.ofSeconds(3);
 
   private final EventLoop loop;
@@ -26,9 +26,7 @@ final class Patience {
     this.engine = engine;
   }
 
-  /**
-   * @param begun is not called if the engine refuses
-   */
+  /** @param begun runs when the engine has raised the time; not if the engine refuses */
   void begin(Runnable begun) {
     endLater();
     engine.setPatient(true, begun, () -> {});

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
 
-/** Asks a node's devices for its power, one agent at a time. For the fencer's event loop alone. */
+/** Queries a node's power state from its devices, one at a time. For the fencer's event loop. */
 record PowerQueries(
     DeviceAgents agents,
     Supplier<FencingState> fencing,
@@ -73,7 +73,7 @@ record PowerQueries(
         .contains("status");
   }
 
-  /** Some devices allow only one session. */
+  /** Whether the device is busy with a fencing. Some devices allow only one session. */
   private boolean isFencing(FenceDevice device) {
     return fencing.get().calls().values().stream()
         .anyMatch(call -> call.isRunning() && call.device().id().equals(device.id()));

@@ -11,7 +11,7 @@ interface Reply {
 
   void fail(IpcError error);
 
-  /** To a client of this node. */
+  /** A reply that goes to a client of this node. */
   static Reply to(IpcRequest request) {
     return new Reply() {
       @Override

@@ -12,13 +12,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Answers which fencings still count. After a pause, the question may overtake the view in which a
- * target has returned. So the answer waits for the fencer's own messages. Spec: {@code
- * PausedWitness}.
+ * Answers which fencings are still valid. After a pause of the process, the request may overtake
+ * the view in which a target has returned. So the answer waits until the fencer's own message has
+ * come back through the engine. Spec: {@code PausedWitness}.
  */
 final class ValidFencings {
 
-  /** Longer than Corosync needs by default for a new ring. */
+  /** The longest wait for an answer. Longer than Corosync's default time to form a ring. */
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private final EventLoop loop;
@@ -48,7 +48,7 @@ final class ValidFencings {
         client, loop.after(LIMIT, "valid fencings", () -> answer(client, Element.of(now.name()))));
   }
 
-  /** The witness has seen this view. */
+  /** Call this after the fencing witness has seen a new view. */
   void viewChanged(boolean member) {
     views++;
     confirmations.viewChanged(member);
@@ -59,7 +59,7 @@ final class ValidFencings {
     return confirmations.delivered(sender, message);
   }
 
-  /** A new view ends a confirmation, but further views may wait behind it. */
+  /** Waits for an echo, and again if a new view ended the wait: more views may be queued. */
   private void confirm(Reply client, EventLoop.Timer limit) {
     long before = views;
     confirmations.confirm(() -> {

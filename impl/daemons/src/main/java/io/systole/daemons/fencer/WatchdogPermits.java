@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Which nodes their watchdogs may fence now, by the controller's targets and the engine's votes.
- * Each new refusal is logged. For the fencer's event loop alone.
+ * Determines which nodes may be fenced by their watchdog now, from the controller's targets and the
+ * engine's votes. Each new refusal is logged. Only the fencer's event loop may use this.
  */
 final class WatchdogPermits {
 
@@ -64,17 +64,17 @@ final class WatchdogPermits {
         .or(() -> targets.refusal(target));
   }
 
-  /** Whether a device is any other than a watchdog that is refused for the target. */
+  /** Whether a device may fence the target. Only a watchdog can be refused. */
   boolean allows(FenceDevice device, NodeName target) {
     return !isWatchdog(device) || refusal(target).isEmpty();
   }
 
-  /** The wait for a target without a refusal. */
+  /** How long to wait for the target's watchdog. The target must have no refusal. */
   Duration waitFor(NodeName target) {
     return Objects.requireNonNull(targets.waits().get(target));
   }
 
-  /** The length of this node's lease. It grows only when the peers wait for that. */
+  /** The length of this node's lease. It grows only when the peers wait long enough for it. */
   Duration lease() {
     EngineTimes times = context.configuration().engine().quorum().times();
     Duration wait = targets.waits().get(context.node());

@@ -1,4 +1,4 @@
-/** The fencer: a shell round the fencing machine, with agents, timers, groups and clients. */
+/** The fencer: a shell around the fencing machine, with agents, timers, groups and clients. */
 @NullMarked
 package io.systole.daemons.fencer;
 

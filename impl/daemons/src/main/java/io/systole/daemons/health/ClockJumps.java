@@ -3,7 +3,7 @@ package io.systole.daemons.health;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Notices that the time of day was set, by a clock that nobody sets. */
+/** Detects jumps of the wall clock by comparing it with a monotonic clock. */
 final class ClockJumps {
 
   private static final long JUMP_MILLIS = 5_000;

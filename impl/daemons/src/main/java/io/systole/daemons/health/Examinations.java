@@ -13,20 +13,20 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The examinations of a Linux machine. All of them may block. */
+/** The health checks of a Linux machine. All of them may block. */
 final class Examinations {
 
   private static final Pattern MEMORY =
       Pattern.compile("MemTotal: *(\\d+).*?MemAvailable: *(\\d+)", Pattern.DOTALL);
 
-  /** Less available memory is yellow, and a quarter of it red. A small machine needs less. */
+  /** Less available memory is yellow, and under a quarter of this is red. Lower on small hosts. */
   private static final long LOW_MEBIBYTES = 512;
 
   private static final int LOW_PART = 20;
 
   private Examinations() {}
 
-  /** Whether the disk stores what is written to {@code file}. */
+  /** Checks that the disk can write and sync {@code file}. */
   static Optional<Symptom> disk(Path file) throws IOException {
     try (FileChannel channel =
         PrivateFiles.open(
@@ -40,7 +40,7 @@ final class Examinations {
     return Optional.empty();
   }
 
-  /** Only a user that does not exist is looked for in all directories of users. */
+  /** Checks the user directories by looking up a missing user, which searches all of them. */
   static Optional<Symptom> users() throws IOException {
     try {
       var _ =
@@ -48,12 +48,12 @@ final class Examinations {
               .getUserPrincipalLookupService()
               .lookupPrincipalByName("systole-health-check");
     } catch (UserPrincipalNotFoundException expected) {
-      // That is an answer.
+      // The user directories have answered, which is all that is checked.
     }
     return Optional.empty();
   }
 
-  /** Any answer of systemd will do, also a refusal. */
+  /** Checks that systemd responds. Any answer will do, even a refusal. */
   static Optional<Symptom> systemd() throws IOException {
     if (Files.isDirectory(Path.of("/run/systemd/system"))) {
       ProcessBuilder question =

@@ -6,13 +6,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Repeats one examination of the machine that may block for ever. It has one thread at most, so
- * that a disk that hangs does not collect threads. Time is counted in looks, so that a process that
- * was paused finds nothing hanging.
+ * Repeats one examination of the machine that may block forever. It uses at most one thread, so
+ * that a hanging disk does not pile up threads. Time is counted in calls of {@code look}, so that a
+ * pause of the process is not taken for a hang.
  */
 final class HealthCheck {
 
-  /** An examination that has not ended by so many looks hangs. */
+  /** The calls of {@code look} after which a running examination counts as hanging. */
   static final int PATIENCE = 2;
 
   private final Examination examination;
@@ -40,7 +40,7 @@ final class HealthCheck {
       try {
         thread.execute(this::examine);
       } catch (RejectedExecutionException noThread) {
-        // That shows nothing about the subject of this check. The next look tries again.
+        // A lack of threads is no symptom of this check. The next look tries again.
         running = false;
       }
     } else if (++looks >= PATIENCE) {
@@ -57,7 +57,7 @@ final class HealthCheck {
     }
   }
 
-  /** An answer that comes late does not show that it is well again. */
+  /** Records a result, unless it is late: a late answer does not show a recovery. */
   private synchronized void ended(Optional<Symptom> found) {
     running = false;
     if (looks < PATIENCE) {

@@ -18,9 +18,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Examines the machine again and again, and keeps two node attributes for each symptom: its color
- * and its reason. A healthy node has none. The cluster option {@code node-health-strategy} decides
- * what follows. For the event loop of the role that has it.
+ * Examines the machine periodically, and keeps two node attributes for each symptom: its color and
+ * its reason. A healthy node has no such attributes. The cluster option {@code
+ * node-health-strategy} decides the consequences. Only the owning role's event loop may use this.
  */
 public final class NodeHealth implements AutoCloseable {
 
@@ -28,7 +28,7 @@ public final class NodeHealth implements AutoCloseable {
   private static final String ATTRIBUTES = "attributes";
   private static final String HEALTHY = "green";
 
-  /** A node runs its resources without a log, so this check is never red. */
+  /** The name of the log folder's check. It is never red, since resources run without a log. */
   private static final String LOGS = "logs";
 
   private final RoleContext context;
@@ -45,7 +45,7 @@ public final class NodeHealth implements AutoCloseable {
     this.journal = context.platform().journal("health");
   }
 
-  /** Begins after one interval, so that it takes nothing from the start of the node. */
+  /** Starts the checks after one interval, so that they do not slow the start of the node. */
   public static NodeHealth watch(RoleContext context) {
     NodeHealth health = new NodeHealth(context);
     var _ = context.loop().every(INTERVAL, "health", health::look);
@@ -92,9 +92,7 @@ public final class NodeHealth implements AutoCloseable {
                 : check.look()));
   }
 
-  /**
-   * A symptom is sent each time, since the cluster removes the attributes of a node that it lost.
-   */
+  /** Sends a symptom at every look, since the cluster removes the attributes of a lost node. */
   private void publish(String name, Optional<Symptom> symptom) {
     record(name, symptom);
     RoleLink attributes = link.orElseThrow();
@@ -131,7 +129,7 @@ public final class NodeHealth implements AutoCloseable {
         .build();
   }
 
-  /** Whatever may not have arrived is sent again at the next look. */
+  /** Makes the next look send all attributes again if an update may have been lost. */
   private final class Link implements RoleLink.Listener, RoleLink.ReplyHandler {
 
     @Override
@@ -146,7 +144,7 @@ public final class NodeHealth implements AutoCloseable {
 
     @Override
     public void replied(Element answer) {
-      // It counts as published already.
+      // The attribute was recorded as published when it was sent.
     }
 
     @Override

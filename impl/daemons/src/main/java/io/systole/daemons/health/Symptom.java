@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 record Symptom(String color, String reason) {
 
-  /** Services can't be expected to work. */
+  /** A symptom with which services cannot be expected to work. */
   static Optional<Symptom> red(String reason) {
     return Optional.of(new Symptom("red", reason));
   }

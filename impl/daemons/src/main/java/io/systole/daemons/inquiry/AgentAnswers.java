@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes this node's calls of {@code <validations>} to its executor, and other questions on. Each
- * question has a connection of its own, so that no order of the coordinator waits behind its calls.
- * For the event loop alone.
+ * Passes this node's calls of {@code <validations>} to its executor, and other questions to the
+ * next answerer. Each question has its own connection, so that no order of the DC waits behind its
+ * calls. Only the event loop may use this.
  */
 public final class AgentAnswers implements Inquiries.Answerer {
 
@@ -77,7 +77,7 @@ public final class AgentAnswers implements Inquiries.Answerer {
         });
   }
 
-  /** A remote node may have sent any reply, so it is written anew. */
+  /** Parses and rebuilds a reply, since a remote node may have sent anything. */
   private static Element result(@Nullable Element reply, @Nullable Throwable failure) {
     if (reply != null) {
       return ValidationResult.read(reply).toXml();

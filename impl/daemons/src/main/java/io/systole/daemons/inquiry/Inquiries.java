@@ -30,7 +30,7 @@ public final class Inquiries {
 
   private static final Duration ACCEPTANCE = Duration.ofSeconds(3);
 
-  /** Longer than the limits of {@link LocalAnswers}. */
+  /** The longest wait for an answer. Longer than the limits of {@link LocalAnswers}. */
   private static final Duration ANSWER = Duration.ofSeconds(50);
 
   private static final int MAX_OPEN = 8;
@@ -40,8 +40,8 @@ public final class Inquiries {
   private static final String ANSWERED = "inquiry-answer";
 
   /**
-   * The asking controller has checked the right to this very question. One of version 0.2.0 passes
-   * on any question of a user who may only read.
+   * The attribute that shows that the asking controller has checked the user's right to this
+   * question. A controller of version 0.2.0 passes on any question of a user who may only read.
    */
   private static final String PERMITTED = "permitted";
 
@@ -69,7 +69,7 @@ public final class Inquiries {
     this.answerer = answerer;
   }
 
-  /** The answer of a node that has none. */
+  /** The element that a node returns when it cannot answer. */
   public static Element failure(String reason) {
     return Element.of("no-answer", "reason", reason);
   }
@@ -100,7 +100,7 @@ public final class Inquiries {
     }
   }
 
-  /** Handles a message of the group. Returns false if it is about no inquiry. */
+  /** Handles a message of the group. Returns false if it belongs to no inquiry. */
   public boolean delivered(NodeName sender, Element message) {
     if (!MESSAGES.contains(message.name())) {
       return false;

@@ -26,12 +26,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Answers the questions of {@link Inquiries} beside the event loop. A question chooses no program
- * or argument, and no file other than a snapshot.
+ * Answers the questions of {@link Inquiries} outside the event loop. A question cannot choose a
+ * program, an argument, or any file other than a snapshot.
  */
 public final class LocalAnswers implements Inquiries.Answerer {
 
-  /** The answers share a group with the orders of the coordinator, and must not delay them. */
+  /** The size limit of an answer. Answers share a group with orders, and must not delay them. */
   private static final int MAX_ANSWER_BYTES = 512 << 10;
 
   private static final int MAX_READINGS = 4;
@@ -42,7 +42,7 @@ public final class LocalAnswers implements Inquiries.Answerer {
   private final Disk disk;
   private int readings;
 
-  /** All of them receive the result of the one check that runs. */
+  /** The callers that wait for the running check. All receive the same result. */
   private final List<Consumer<Element>> checkReceivers = new ArrayList<>();
 
   public LocalAnswers(RoleContext context) {

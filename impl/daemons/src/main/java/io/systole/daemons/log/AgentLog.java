@@ -15,13 +15,13 @@ import java.util.logging.Logger;
  */
 public final class AgentLog {
 
-  /** Lines of one run that are logged, from the end. */
+  /** How many trailing lines of one run are logged. */
   public static final int MAX_LINES = 100;
 
-  /** Characters of one line. */
+  /** The most characters of one logged line. */
   public static final int MAX_LINE = 1000;
 
-  /** Recurring operations whose last output is remembered. */
+  /** The most recurring operations whose last output is remembered. */
   private static final int MAX_REMEMBERED = 10_000;
 
   private static final CharMatcher DIGITS = CharMatcher.inRange('0', '9');
@@ -53,7 +53,7 @@ public final class AgentLog {
   }
 
   /**
-   * The same for a run that repeats an earlier one. Output that differs from the last only in its
+   * Logs the output of a recurring run. Output that differs from the last output only in its
    * numbers, such as times and process ids, is not logged again.
    */
   public void writeIfNew(String subject, Output errors) {

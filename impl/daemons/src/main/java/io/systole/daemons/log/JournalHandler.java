@@ -11,14 +11,12 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/**
- * Copies a log to systemd's journal. It never waits: what the journal does not take is left out.
- */
+/** Copies a log to systemd's journal. It never blocks, and drops lines if the journal is slow. */
 public final class JournalHandler extends Handler {
-  /** Where journald takes streams of lines. */
+  /** The socket on which journald accepts streams of lines. */
   public static final Path SOCKET = Path.of("/run/systemd/journal/stdout");
 
-  /** Name, unit, priority, "lines begin with a priority", and no forwarding. */
+  /** The stream header: name, unit, priority, "lines begin with a priority", no forwarding. */
   private static final String HEADER = "systole\n\n6\n1\n0\n0\n0\n";
 
   private final SocketChannel journal;
@@ -53,11 +51,11 @@ public final class JournalHandler extends Handler {
 
   @Override
   public void flush() {
-    // Nothing is kept.
+    // Nothing is buffered.
   }
 
   @Override
   public void close() {
-    // The last lines of a process are written after its handlers are closed.
+    // Stay open: a process writes its last lines after its handlers are closed.
   }
 }

@@ -19,9 +19,9 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 
 /**
- * Writes a log on a thread of its own, so that a disk that hangs stops no daemon. A caller waits
- * for its line, so a crash loses nothing. It does not wait while the writer is late. Lines that are
- * lost are counted, and the log reports their number when it works again.
+ * Writes a log on a separate thread, so that a hanging disk stops no daemon. A caller waits until
+ * its line is written, so a crash loses nothing, but does not wait while the writer is behind. Lost
+ * lines are counted, and the log reports their number when it works again.
  */
 final class LogWriter extends Handler {
 
@@ -40,7 +40,7 @@ final class LogWriter extends Handler {
   /** For the writer's thread alone. */
   private Optional<OutputStream> out = Optional.empty();
 
-  /** Writes to the stream that {@code opener} returns. It is asked again until it returns one. */
+  /** Writes to the stream that {@code opener} returns. A failed opening is retried per line. */
   LogWriter(Disk.Work<OutputStream> opener) {
     this.opener = opener;
     setFormatter(new Logs.Line());
@@ -74,7 +74,7 @@ final class LogWriter extends Handler {
 
   @Override
   public void close() {
-    // The last lines of a process are written after its handlers are closed.
+    // Stay open: a process writes its last lines after its handlers are closed.
   }
 
   private void write(byte[] line) {

@@ -29,14 +29,14 @@ public final class Logs {
   private Logs() {}
 
   /**
-   * The JDK's manager closes the log as soon as the process is asked to stop, and would so lose how
-   * it stopped. This one leaves it open.
+   * A log manager that leaves the log open. The JDK's manager closes the log as soon as the process
+   * is asked to stop, which would lose the lines about the stop.
    */
   public static final class Manager extends LogManager {
 
     @Override
     public void reset() {
-      // See above; a process ends without its help.
+      // Keep the handlers open. The end of the process closes their files.
     }
   }
 
@@ -51,7 +51,7 @@ public final class Logs {
     root.setLevel(level);
   }
 
-  /** Gives lines that are late a last chance, before the process ends. */
+  /** Waits briefly for pending lines, before the process ends. */
   public static void flush() {
     for (Handler handler : Logger.getLogger("").getHandlers()) {
       handler.flush();

@@ -4,15 +4,16 @@ import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes what the JDK logs on to {@code java.util.logging}, as the JDK would by itself. But it
- * first searches the class path for classes like this one, when a process is started and at exit.
- * To open every jar takes up to 0.2 s. The search always looks ahead to the next jar that names
- * such a class, and then for a second class. So the first jar names two, and the second jar names
- * one.
+ * Forwards the JDK's own logging to {@code java.util.logging}, as the JDK would by default.
+ *
+ * <p>This class exists for speed. At start and at exit, the JDK searches the class path for a
+ * logger finder, and opening every jar takes up to 0.2 s. The search always looks ahead to the next
+ * jar that names a finder, and then for a second finder. So the first jar names two finders, and
+ * the second jar names one.
  */
 public class SystemLogs extends System.LoggerFinder {
 
-  /** Ends the search, and is never used. */
+  /** A second finder that ends the JDK's search. It is never used. */
   public static final class Second extends SystemLogs {}
 
   @Override
@@ -22,7 +23,7 @@ public class SystemLogs extends System.LoggerFinder {
 
   private record Forwarder(String getName) implements System.Logger {
 
-    /** The JDK's details are not wanted, so that a command need not load a log manager. */
+    /** Drops the JDK's debug messages, so that a command need not load a log manager. */
     @Override
     public boolean isLoggable(System.Logger.Level level) {
       return level.getSeverity() >= System.Logger.Level.INFO.getSeverity();

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A process's one connection to Corosync, which all that goes on in the process shares: Corosync
- * knows processes, and lets each be in a group once.
+ * The one connection to Corosync that all roles of a process share. Corosync identifies group
+ * members by process, and lets each process join a group only once.
  */
 final class CorosyncConnection {
 
@@ -21,7 +21,7 @@ final class CorosyncConnection {
   private Optional<CorosyncEngine> engine = Optional.empty();
   private int users;
 
-  /** One more user of the connection, which is made if there is none that lasts. */
+  /** Adds a user of the connection, and connects first if no connection is running. */
   synchronized ClusterEngine open(NodeName self) throws EngineException {
     if (engine.filter(CorosyncEngine::isRunning).isEmpty()) {
       engine = Optional.of(CorosyncEngine.open(self, SharedGroups.SHARED));

@@ -1,6 +1,6 @@
 package io.systole.daemons.messaging;
 
-/** Loads what stands between the roles and Corosync, for an archive of classes. */
+/** Loads the classes between the roles and Corosync, for the class archive. */
 public final class EngineTraining {
 
   private EngineTraining() {}

@@ -16,7 +16,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 
-/** The engines that a configuration can name, as one process uses them. */
+/** Opens the engine that a node's configuration names, for the roles of one process. */
 public final class Engines implements EngineFactory {
 
   private final CorosyncConnection corosync = new CorosyncConnection();

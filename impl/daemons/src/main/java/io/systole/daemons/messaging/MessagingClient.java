@@ -26,23 +26,23 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine as a process sees it that does not own it: a connection to the messaging role of its
- * node. Listeners are called on one thread of this client. A process whose listeners do not keep up
- * stops reading, is put out of its groups for it, and is notified of that.
+ * The engine for a process that does not own it: a connection to the node's messaging role.
+ * Listeners are called on one thread of this client. If the listeners do not keep up, the client
+ * stops reading. The process is then removed from its groups, and is notified of the removal.
  */
 public final class MessagingClient implements ClusterEngine {
 
   private static final Logger LOG = Logger.getLogger(MessagingClient.class.getName());
 
-  /** How long the messaging role may take to be there: it starts at the same time. */
+  /** How long to wait for the messaging role, which starts at the same time as this process. */
   private static final Duration APPEARANCE = Duration.ofSeconds(30);
 
   private static final Duration RETRY = Duration.ofMillis(50);
 
-  /** How much may wait for the listeners. */
+  /** The most events that may wait for the listeners. */
   private static final int MAX_NEWS = 4096;
 
-  /** How many messages may be on their way to the messaging role; others wait to be taken. */
+  /** The most unconfirmed messages to the messaging role. Further senders block. */
   private static final int MAX_SENDS = 512;
 
   private final NodeName self;
@@ -62,9 +62,9 @@ public final class MessagingClient implements ClusterEngine {
   }
 
   /**
-   * Connects to the messaging role, and waits for it if it is not there yet.
+   * Connects to the messaging role, and waits for it if it has not started yet.
    *
-   * @throws EngineException if it does not come, or does not want this process
+   * @throws EngineException if the role does not start in time, or refuses this process
    */
   public static MessagingClient connect(NodeName self, ClientOptions options)
       throws EngineException {
@@ -188,7 +188,7 @@ public final class MessagingClient implements ClusterEngine {
               });
     }
 
-    /** A message that the role did not take breaks the order of this process's messages. */
+    /** Disconnects if the role was too busy for a message, since the order is then broken. */
     private void notSent(@Nullable Throwable failure) {
       if (failure instanceof IpcException refused
           && refused.kind() == IpcException.Kind.BUSY
@@ -237,7 +237,7 @@ public final class MessagingClient implements ClusterEngine {
 
   private void queue(Runnable something) {
     if (Thread.currentThread().equals(notifier)) {
-      // Only the end of all is queued from there, and nothing that waits matters after it.
+      // The notifier queues only the end of all groups, after which no queued event matters.
       news.clear();
     }
     try {

@@ -34,7 +34,7 @@ final class MessagingMessages {
   private static final String NODE = "node";
   private static final int LONGEST_GROUP = 64;
 
-  /** Something that is not of these words. */
+  /** A message that violates this protocol. */
   static final class MalformedException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -47,8 +47,8 @@ final class MessagingMessages {
   private MessagingMessages() {}
 
   /**
-   * A process's stay in a group, named by the process, so that what was on its way when it left is
-   * not taken for news of its next stay.
+   * One membership of a process in a group. The process numbers its stays, so that late events of
+   * an earlier stay are not mistaken for events of the next stay.
    */
   record Stay(String group, long number) {
 
@@ -99,9 +99,7 @@ final class MessagingMessages {
     return stay.on(viewBuilder(VIEW, view)).build();
   }
 
-  /**
-   * @param strangers nodes that wanted to take part lately and are no members
-   */
+  /** @param strangers the nodes that recently tried to join and are not members */
   static Element state(NodeName self, Optional<View> view, Set<String> strangers) {
     Element.Builder state =
         view.map(known -> viewBuilder(STATE, known)).orElseGet(() -> Element.builder(STATE));

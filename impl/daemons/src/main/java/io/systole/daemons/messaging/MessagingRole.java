@@ -22,17 +22,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 
 /**
- * Owns the node's embedded engine and lets the node's other processes join groups through it. A
- * process that ends leaves its groups at once. One that does not answer for {@link
- * #CLIENT_TIMEOUT}, because it is stopped or stuck, is put out of its groups and cut off, so that
- * it notices this when it resumes. When the engine is lost this process ends, and with it the
- * node's part in the cluster.
+ * Owns the node's embedded engine, and lets the node's other processes join groups through it. A
+ * process that ends leaves its groups at once. A stopped or stuck process that does not answer for
+ * {@link #CLIENT_TIMEOUT} is removed from its groups and cut off, which it notices when it resumes.
+ * When the engine is lost, this process ends, and the node leaves the cluster.
  */
 public final class MessagingRole implements Role {
 
   public static final String NAME = MessagingMessages.ROLE;
 
-  /** How long a process may be silent before it is put out of its groups. */
+  /** How long a process may be silent before it is removed from its groups. */
   public static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
 
   /** The role's own group, through which it learns of views and of the engine's end. */
@@ -77,7 +76,7 @@ public final class MessagingRole implements Role {
       var _ = Engines.options(started.configuration());
     } catch (EngineException e) {
       String message = String.valueOf(e.getMessage());
-      // A name that is not known now may be known later.
+      // An unknown host name may resolve later, so it is no configuration error.
       throw e.getCause() instanceof UnknownHostException
           ? new RoleException(message, e)
           : RoleException.misconfigured(message, e);
@@ -150,8 +149,8 @@ public final class MessagingRole implements Role {
   }
 
   /**
-   * Counts probes and not time: if this process itself was stopped, its clients' answers wait to be
-   * read, and none of them is at fault.
+   * Drops silent clients. Counts probes and not time: if this process itself was stopped, its
+   * clients' answers are only waiting to be read.
    */
   private void probe() {
     for (Session session : sessions.values()) {

@@ -20,9 +20,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connected process. What it asks is done in order on a thread of its own, so that one that
- * sends more than the network takes waits alone; the socket lets it have a bounded number of
- * unanswered requests.
+ * One connected process. Its requests run in order on a separate thread, so that a process that
+ * sends faster than the network delays only itself. The socket limits its unanswered requests.
  */
 final class Session {
 
@@ -33,7 +32,6 @@ final class Session {
   private final ConcurrentSkipListMap<String, Joined> groups = new ConcurrentSkipListMap<>();
   private volatile boolean ended;
 
-  /** A stay in a group. */
   private record Joined(Stay stay, ClusterEngine.Group group) {}
 
   private int unanswered;
@@ -78,7 +76,7 @@ final class Session {
     unanswered = 0;
   }
 
-  /** Leaves all groups. What was asked and not done yet is not done. */
+  /** Leaves all groups, and drops the requests that have not run yet. */
   void end() {
     ended = true;
     asked.add(Optional.empty());
@@ -163,7 +161,7 @@ final class Session {
     joined.group().multicast(payload);
   }
 
-  /** Passes on what happens in a group, without ever waiting for the process. */
+  /** Forwards a group's events to the process, without ever waiting for the process. */
   private final class Relay implements EngineListener {
 
     private final Stay stay;

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Groups that several processes of a node may be in at once: the node has one place in such a
- * group, and all its processes receive its messages. In every other group a node's process is
- * alone, so that its end is a change of the view.
+ * Groups that several processes of a node may be in at once: the node has one membership in the
+ * group, and all its processes receive the messages. Every other group has only one process per
+ * node, so that the end of the process changes the view.
  */
 public final class SharedGroups {
 
@@ -48,12 +48,12 @@ public final class SharedGroups {
     }
   }
 
-  /** Whoever joins from now on makes a new place. */
+  /** Drops a disconnected membership, so that the next join creates a new membership. */
   private synchronized void forget(Shared place) {
     shared.remove(place.name, place);
   }
 
-  /** The node's one place in a group. */
+  /** The node's single membership in a group, which its processes share. */
   private final class Shared implements EngineListener {
 
     private final String name;
@@ -90,7 +90,7 @@ public final class SharedGroups {
       };
     }
 
-    /** Whether it was there and the last. */
+    /** Removes a process's listener. Returns whether it was the last listener. */
     synchronized boolean remove(EngineListener listener) {
       return listeners.remove(listener) && listeners.isEmpty();
     }

@@ -1,6 +1,6 @@
 /**
- * The process that owns a node's embedded engine, and the way in which the other roles use it.
- * Losing it is losing the node, as with an engine that is a daemon of its own.
+ * The process that owns a node's embedded engine, and the client by which other roles use the
+ * engine. If that process is lost, the node is lost, as with an external engine daemon.
  */
 @NullMarked
 package io.systole.daemons.messaging;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Pacemaker's attribute manager, for a tool on the remote node {@code node}. */
+/** Emulates Pacemaker's attribute manager for a tool on the remote node {@code node}. */
 record AttributeTranslator(String node) implements Translator {
   private static final String ROLE = "attributes";
   private static final String HOST = "attr_host";
@@ -36,7 +36,7 @@ record AttributeTranslator(String node) implements Translator {
         clearFailures(session, body);
         session.acknowledge(request);
       }
-      // The DC keeps the CIB equal to the attributes at all times.
+      // Nothing to refresh: the DC keeps the CIB equal to the attributes at all times.
       case "refresh" -> session.acknowledge(request);
       default -> throw Translator.unsupported(task);
     }
@@ -89,7 +89,7 @@ record AttributeTranslator(String node) implements Translator {
         : name;
   }
 
-  /** A query shows a utilization under its name, so that name also changes or deletes it. */
+  /** Matches the attributes of a request. A utilization also matches the name that queries show. */
   private static Predicate<String> names(Element body) throws IpcException {
     if (body.has(NAME)) {
       return name ->
@@ -121,7 +121,7 @@ record AttributeTranslator(String node) implements Translator {
     }
   }
 
-  /** A request without a node, a resource or an operation clears the failures of all of them. */
+  /** Clears failures. An omitted node, resource or operation matches all. */
   private void clearFailures(TunnelSession session, Element body) throws IpcException {
     long interval = Values.millis(body.attribute("attr_clear_interval", "")).orElse(0);
     Optional<String> operation =

@@ -5,7 +5,7 @@ import io.systole.remote.TunnelMessage;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** Pacemaker's CIB manager, for a tool on a remote node. */
+/** Emulates Pacemaker's CIB manager for a tool on a remote node. */
 final class CibTranslator implements Translator {
   private final OlderVersions versions;
   private final PacemakerSubscription subscription = new PacemakerSubscription();

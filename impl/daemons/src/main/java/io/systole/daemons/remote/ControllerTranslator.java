@@ -8,7 +8,7 @@ import io.systole.remote.TunnelMessage;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** Pacemaker's controller, for a tool on the remote node {@code node}. */
+/** Emulates Pacemaker's controller for a tool on the remote node {@code node}. */
 record ControllerTranslator(String node) implements Translator {
   private static final String CONTROLLER = "controller";
 
@@ -49,7 +49,7 @@ record ControllerTranslator(String node) implements Translator {
                 .toList());
   }
 
-  /** An answer proves that the node can be reached. A request without a node is for the DC. */
+  /** Answers a ping only if its node is reachable. A request without a node is for the DC. */
   private static Element ping(TunnelSession session, Element body) throws IpcException {
     Element controller =
         session.ask(CONTROLLER, Element.of("controller-state", "confirmed", "true"));
@@ -105,7 +105,7 @@ record ControllerTranslator(String node) implements Translator {
     return reply(body, "lrm_invoke", Element.of(NodeState.TAG));
   }
 
-  /** Each agent may ask for the name of its node, so no access list hides that. */
+  /** Describes a node. Any agent may ask about its own node, so no access list applies then. */
   private Element info(TunnelSession session, Element body) throws IpcException {
     String id = body.attribute("id").filter(given -> !given.equals("0")).orElse(node);
     Element query = Element.of("query");

@@ -10,7 +10,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** Pacemaker's fencer, for a tool on a remote node. */
+/** Emulates Pacemaker's fencer for a tool on a remote node. */
 final class FencerTranslator implements Translator {
   /** Pacemaker's numbers for the states of an operation. */
   private static final ImmutableMap<String, String> STATES =
@@ -31,7 +31,7 @@ final class FencerTranslator implements Translator {
 
   private String client = "stonith_admin";
 
-  /** A refusal is a reply here, which the tool prints. */
+  /** Sends a refusal as a normal reply, which the tool prints. */
   @Override
   public void requested(TunnelSession session, TunnelMessage request, Element body) {
     String operation = body.attribute("st_op", "");
@@ -177,7 +177,7 @@ final class FencerTranslator implements Translator {
     return done().plus(Element.of("st_calldata").plus(data));
   }
 
-  /** Older tools read only {@code st_rc}. */
+  /** The reply for a failure. Older tools read only {@code st_rc}. */
   private static Element failed(String reason, int status) {
     return Element.builder("st-reply")
         .attribute("st_rc", PacemakerStatus.FAILED.code())

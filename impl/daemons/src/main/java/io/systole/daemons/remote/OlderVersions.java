@@ -24,10 +24,10 @@ final class OlderVersions {
   private static final String VALIDATE_WITH = "validate-with";
   private static final String FEATURE_SET = "crm_feature_set";
 
-  /** The newest that Pacemaker 2.1.5 knows. A CIB that is valid by both means the same by both. */
+  /** The newest schema of Pacemaker 2.1.5. A CIB that both schemas accept has one meaning. */
   private static final GrammarName OLDER_SCHEMA = GrammarName.V3_9;
 
-  /** That of Pacemaker 2.1.0. */
+  /** The feature set of Pacemaker 2.1.0. */
   private static final String OLDER_FEATURE_SET = "3.10.2";
 
   /** Whether a CIB with that digest is valid by the older schema as well. */
@@ -35,7 +35,7 @@ final class OlderVersions {
 
   private final AtomicReference<Optional<Verdict>> last = new AtomicReference<>(Optional.empty());
 
-  /** Any other element than {@code <cib>} is shown as it is. */
+  /** Lowers the versions of a {@code <cib>}. Any other element is returned unchanged. */
   Element shown(Element element) {
     if (!element.is("cib")) {
       return element;
@@ -44,7 +44,7 @@ final class OlderVersions {
     return lowered(element, judged ? isValid(element) : wasValid());
   }
 
-  /** A patchset for the CIB that was last shown. */
+  /** Lowers the versions in a patchset, to match the CIB that was last shown. */
   Element shownChange(Element diff) {
     return withRootChange(
         diff, change -> withResult(change, result -> lowered(result, wasValid())));
@@ -63,7 +63,7 @@ final class OlderVersions {
     }
     Element taken = data;
     for (String name : ImmutableList.of(FEATURE_SET, VALIDATE_WITH)) {
-      // An absent schema is a choice, but an absent feature set is not.
+      // A missing schema is deliberate and stays missing. A missing feature set is filled in.
       if (data.is("cib") && own.has(name) && (data.has(name) || name.equals(FEATURE_SET))) {
         taken = taken.with(name, greater(name, data.attribute(name, ""), own));
       }
@@ -104,9 +104,7 @@ final class OlderVersions {
         parent.children().stream().map(one -> one.is(name) ? changed.apply(one) : one).toList());
   }
 
-  /**
-   * The value for an attribute of {@code <cib>}: the written one, unless it is an older version.
-   */
+  /** The written value of an attribute of {@code <cib>}, or the cluster's if that is newer. */
   private static String greater(String name, String written, Element own) {
     String present = own.attribute(name, "");
     boolean older =

@@ -9,9 +9,9 @@ import java.util.Optional;
  *
  * @param section the part of the CIB, or an XPath where {@link #isXpath}
  * @param callId the tool's number of the command, which the reply repeats
- * @param options bits, see below
- * @param data what is to be created, changed or deleted
- * @param notice what a subscription is about
+ * @param options the option bits; see the constants below
+ * @param data the element to create, change or delete
+ * @param notice the change of a subscription that the command requests
  */
 record PacemakerCommand(
     String operation,
@@ -24,8 +24,8 @@ record PacemakerCommand(
   /**
    * A change of a subscription.
    *
-   * @param type of the notifications
-   * @param wanted whether they are from now on
+   * @param type the type of the notifications
+   * @param wanted whether the notifications are turned on
    */
   record Notice(String type, boolean wanted) {}
 
@@ -41,7 +41,7 @@ record PacemakerCommand(
   /** Answer with elements without their children. */
   private static final int NO_CHILDREN = 0x20;
 
-  /** Answer with where the elements are. */
+  /** Answer with the paths of the elements. */
   private static final int ADDRESSES = 0x40;
 
   /** Answer as for the change, and change nothing. */
@@ -64,7 +64,7 @@ record PacemakerCommand(
                 !said.attribute("cib_notify_activate", "0").equals("0"))));
   }
 
-  /** Nobody awaits an answer to a subscription. */
+  /** Whether the tool expects a reply. It expects none to a subscription. */
   boolean isAnswered() {
     return !operation.equals(PacemakerSubscription.OPERATION);
   }
@@ -98,7 +98,6 @@ record PacemakerCommand(
     return (options & ADDRESSES) != 0;
   }
 
-  /** The reply. */
   Element reply(String client, PacemakerStatus status, Optional<Element> answer) {
     Element.Builder reply =
         Element.builder("cib-reply")

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** The edits of our CIB manager that stand for a command of Pacemaker's tools. */
+/** Translates a command of Pacemaker's tools into edits for Systole's CIB manager. */
 final class PacemakerEdits {
 
   private static final String SECTION = "section";
@@ -66,7 +66,7 @@ final class PacemakerEdits {
     return command.allMatches() ? delete.with("all", "true") : delete;
   }
 
-  /** The data look like the element to delete, or are a section with several such elements. */
+  /** Builds the deletions. The data are one element to delete, or a section with several. */
   private static ImmutableList<Element> delete(PacemakerCommand command, Element data) {
     return (data.is(command.namedSection()) ? data.children() : ImmutableList.of(data))
         .stream()
@@ -74,7 +74,7 @@ final class PacemakerEdits {
             .collect(ImmutableList.toImmutableList());
   }
 
-  /** A tool may send a whole CIB and name the section of it that counts. */
+  /** Builds an edit. If a tool sends a whole CIB, only the named section is used. */
   private static Element edit(String name, PacemakerCommand command, Element data) {
     if (command.isXpath()) {
       return Element.of(name, XPATH, command.section()).plus(data);

@@ -31,9 +31,7 @@ final class PacemakerGateway {
   private final OlderVersions versions;
   private final PacemakerSubscription subscription;
 
-  /**
-   * @param manager takes a request; it is answered on any thread
-   */
+  /** @param manager receives each request, and may answer it on any thread */
   PacemakerGateway(
       Peer peer,
       Consumer<IpcRequest> manager,
@@ -74,9 +72,7 @@ final class PacemakerGateway {
     }
   }
 
-  /**
-   * The first subscription to changes is made with the CIB manager; later words turn it off and on.
-   */
+  /** Subscribes at the CIB manager the first time. Later commands only toggle the delivery. */
   private void subscribe(PacemakerCommand command, Ending ending) {
     if (subscription.turn(command)) {
       ask(
@@ -97,8 +93,7 @@ final class PacemakerGateway {
         command,
         Element.of("query", SECTION, ""),
         ending,
-        // The steps take a second when they are first done, for which the answering thread has no
-        // time.
+        // Use a new thread: the first upgrade takes a second, too long for the answering thread.
         cib ->
             Thread.ofVirtual().name("remote-upgrade").start(() -> upgraded(command, cib, ending)));
   }
@@ -167,7 +162,7 @@ final class PacemakerGateway {
     return found.size() == 1 ? found.getFirst() : Element.of("xpath-query").withChildren(found);
   }
 
-  /** A whole CIB and a patchset have versions, which are fitted to those of the cluster. */
+  /** Writes edits. The versions in a whole CIB or a patchset are fitted to the cluster's. */
   private void write(
       PacemakerCommand command, ImmutableList<Element> edits, int fittings, Ending ending) {
     List<Element> data = edits.stream().flatMap(edit -> edit.children().stream()).toList();

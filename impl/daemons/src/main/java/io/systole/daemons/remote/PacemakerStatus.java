@@ -3,9 +3,7 @@ package io.systole.daemons.remote;
 import io.systole.cib.edit.EditFault;
 import io.systole.ipc.IpcError;
 
-/**
- * How a command ended, in Pacemaker's numbers: those of the system, or from 201 Pacemaker's own.
- */
+/** The result code of a command in Pacemaker: a negated errno, or from 201 Pacemaker's own. */
 enum PacemakerStatus {
   OK(0),
   NOT_THERE(-6),
@@ -33,7 +31,7 @@ enum PacemakerStatus {
     return code;
   }
 
-  /** The number for an error of ours. */
+  /** Maps an error of Systole to Pacemaker's code. */
   static PacemakerStatus of(IpcError error, PacemakerCommand command) {
     String code = error.code();
     if (code.startsWith(EDIT_FAULT)) {

@@ -10,10 +10,10 @@ final class PacemakerSubscription {
   /** The type of the notifications that carry a patchset. */
   private static final String CHANGES = "cib_diff_notify";
 
-  /** Read by the thread of the CIB manager, written by the peer's. */
+  /** Written by the peer's thread, and read by the CIB manager's thread. */
   private volatile boolean on;
 
-  /** For the peer's thread alone. */
+  /** Whether the CIB manager was asked for changes already. For the peer's thread only. */
   private boolean known;
 
   boolean isOn() {
@@ -23,11 +23,11 @@ final class PacemakerSubscription {
   /**
    * Turns the subscription on or off, as the command requests.
    *
-   * @return whether the CIB manager has to be asked for changes, which is so once
+   * @return whether to subscribe at the CIB manager, which is needed only the first time
    */
   boolean turn(PacemakerCommand command) {
     if (!command.notice().type().equals(CHANGES)) {
-      // Of the others (updates that were confirmed) none is sent by our CIB manager.
+      // Systole's CIB manager sends no other type of notification, such as confirmed updates.
       return false;
     }
     on = command.notice().wanted();
@@ -36,7 +36,7 @@ final class PacemakerSubscription {
     return first;
   }
 
-  /** A change, in Pacemaker's words. */
+  /** Wraps a patchset in Pacemaker's notification. */
   static Element news(Element diff) {
     return Element.of(
             "notify", "t", OPERATION, "subt", CHANGES, "cib_op", "cib_apply_diff", "cib_rc", "0")

@@ -9,8 +9,9 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * The connections that have not proved who they are. A new one always gets a place: the oldest of
- * the busiest address gives way. So silent connections cannot keep a cluster node out.
+ * The connections that have not authenticated yet. A new connection is always admitted: if a limit
+ * is reached, the oldest connection of the busiest address is dropped. So silent connections cannot
+ * keep a cluster node out.
  *
  * @param <C> a connection
  */
@@ -21,7 +22,7 @@ public final class PendingHandshakes<C> {
 
   private final ListMultimap<InetAddress, C> pending = LinkedListMultimap.create();
 
-  /** Adds a connection, and returns the one that has to be closed for it, if any. */
+  /** Adds a connection, and returns the connection to close to make room, if any. */
   public synchronized Optional<C> add(InetAddress from, C connection) {
     InetAddress network = LoginRules.network(from);
     pending.put(network, connection);
@@ -36,7 +37,7 @@ public final class PendingHandshakes<C> {
     return Optional.of(pending.get(busiest).removeFirst());
   }
 
-  /** The handshake has ended, in whichever way. */
+  /** Removes a connection whose handshake has succeeded or failed. */
   public synchronized void remove(C connection) {
     pending.values().remove(connection);
   }

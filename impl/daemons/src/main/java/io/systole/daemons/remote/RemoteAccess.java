@@ -31,7 +31,7 @@ public final class RemoteAccess implements AutoCloseable {
 
   private static final int BACKLOG = 64;
 
-  /** A port stays closed for so long before its files and its address are tried again. */
+  /** The pause before a port that could not be opened is tried again. */
   private static final Duration RETRY = Duration.ofSeconds(10);
 
   private static final int MAX_PORT = 65_535;
@@ -44,7 +44,7 @@ public final class RemoteAccess implements AutoCloseable {
   private final Port clear = new Port(ClusterOption.REMOTE_CLEAR_PORT);
   private final Port tls = new Port(ClusterOption.REMOTE_TLS_PORT);
 
-  /** A port of the CIB, as it is asked for and as it is open. */
+  /** A port that the CIB may name: its configured value and its listener. */
   private static final class Port {
 
     private final String attribute;
@@ -57,7 +57,7 @@ public final class RemoteAccess implements AutoCloseable {
       this.attribute = option.word();
     }
 
-    /** Whether something else is asked for than before. */
+    /** Reads the port's value from the CIB, and returns whether it has changed. */
     boolean changes(Element cib) {
       String now = cib.attribute(attribute, "");
       boolean other = !now.equals(asked);
@@ -111,7 +111,7 @@ public final class RemoteAccess implements AutoCloseable {
     }
   }
 
-  /** Opens the ports that this CIB names, and closes those of an earlier one. */
+  /** Opens the ports that this CIB names, and closes the ports that it no longer names. */
   public void follow(Element cib) {
     follow(clear, cib, RemoteAccess::clear);
     follow(tls, cib, RemoteTls::listen);
@@ -166,7 +166,7 @@ public final class RemoteAccess implements AutoCloseable {
     }
   }
 
-  /** The port opens all the same: the file is read again at each login. */
+  /** Warns of an exposed accounts file. The port still opens: each login rereads the file. */
   private void warnOfAccounts(Path accounts) throws IOException {
     if (Files.exists(accounts)) {
       PrivateFiles.exposure(accounts)

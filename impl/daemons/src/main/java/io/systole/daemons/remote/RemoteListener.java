@@ -20,7 +20,7 @@ final class RemoteListener implements AutoCloseable {
   private static final int KEEPALIVE_INTERVAL_SECONDS = 10;
   private static final int KEEPALIVE_PROBES = 6;
 
-  /** Far from the numbers of local peers, with which these are mixed. */
+  /** Numbers the sessions, far above the numbers of local peers, to avoid collisions. */
   private static final AtomicLong NUMBERS = new AtomicLong(1L << 40);
 
   private final ServerSocket server;
@@ -32,7 +32,7 @@ final class RemoteListener implements AutoCloseable {
     this.shared = shared;
   }
 
-  /** Serves what connects to {@code server} from now on. */
+  /** Starts to serve the connections to {@code server}. */
   static RemoteListener start(ServerSocket server, RemoteSession.Shared shared) {
     RemoteListener listener = new RemoteListener(server, shared);
     Thread.ofVirtual().name("remote-accept").start(listener::acceptAll);

@@ -22,12 +22,12 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Lets users in by their passwords. To check one takes a processor for a good part of a second, so
- * it is done on few threads of their own, and never on those that serve the node.
+ * Authenticates users by their passwords. A check takes a processor for much of a second, so checks
+ * run on a few separate threads, and never on the threads that serve the node.
  */
 final class RemoteLogin {
 
-  /** From the connection to the end of the login, TLS and all waiting included. */
+  /** The longest time from the connection to the end of the login, including TLS and waits. */
   static final Duration LIMIT = Duration.ofSeconds(10);
 
   /**
@@ -51,11 +51,11 @@ final class RemoteLogin {
     this.rules = rules;
     this.limit = limit;
     this.log = log;
-    // Bounded by the places of connections that log in, of which each waits for one check.
+    // The queue is bounded: the logins are limited, and each waits for one check.
     this.checks = Threads.timers("remote-password", MAX_CHECKS);
   }
 
-  /** A place for a new connection, or none. */
+  /** Reserves a login slot for a new connection; empty if all slots are taken. */
   Optional<LoginRules.Place> place(InetAddress from) {
     Optional<LoginRules.Place> place = rules.connected(from);
     if (place.isEmpty()) {
@@ -65,8 +65,8 @@ final class RemoteLogin {
   }
 
   /**
-   * The user who logs in on a new connection; empty if nobody does. Who may not is closed without a
-   * word, as Pacemaker does it.
+   * Reads the login of a new connection, and returns the user; empty if the login fails. A refused
+   * connection is closed without a reply, as in Pacemaker.
    */
   Optional<String> user(Socket socket, LoginRules.Place place)
       throws IOException, InterruptedException {
@@ -103,7 +103,7 @@ final class RemoteLogin {
     checks.shutdownNow();
   }
 
-  /** The limit of a read would begin anew with each byte. */
+  /** Closes the socket if the login takes too long. A read timeout would restart at each byte. */
   private void closeUnless(CountDownLatch ended, Socket socket) {
     try {
       if (ended.await(limit.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -156,7 +156,7 @@ final class RemoteLogin {
     }
   }
 
-  /** Whoever connects again and again must not fill the log. */
+  /** Logs that a limit is reached, but rarely, so that repeated connections cannot fill the log. */
   private synchronized void full(String what) {
     long now = System.nanoTime();
     if (now - lastFull >= LOG_INTERVAL_NANOS) {

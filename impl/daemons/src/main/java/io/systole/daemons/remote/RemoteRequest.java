@@ -7,7 +7,7 @@ import io.systole.xml.Element;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** A request of ours that stands for a part of what a remote peer asked for. */
+/** A request to a Systole daemon, made on behalf of a remote peer. */
 final class RemoteRequest implements IpcRequest {
 
   private final Peer peer;

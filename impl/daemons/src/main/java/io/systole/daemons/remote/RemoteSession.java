@@ -25,15 +25,15 @@ import java.util.logging.Logger;
 
 /**
  * One connection of a tool on another machine: a login, then commands, each with one reply. A tool
- * opens two, one for commands and one for notifications, and sends on each the name that the other
- * was given.
+ * opens two connections, for commands and for notifications, and sends on each connection the
+ * client id that the other connection has received.
  */
 final class RemoteSession implements Peer {
 
   /** How long a client that has ended its requests may take to read the answers. */
   private static final Duration LAST_ANSWERS = Duration.ofSeconds(60);
 
-  /** Commands of one connection that are not answered yet; more are not read. */
+  /** The most unanswered commands of one connection. Reading pauses at this limit. */
   private static final int MAX_IN_FLIGHT = 64;
 
   private static final IpcError CUT_OFF_BY_END = new IpcError("closed", "the connection ended", "");
@@ -49,12 +49,12 @@ final class RemoteSession implements Peer {
   private final String client = UUID.randomUUID().toString();
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
 
-  /** Bounded by what is in flight, and one more where there is news. */
+  /** The messages to send. Bounded by the commands in flight, plus one notification. */
   private final LinkedBlockingQueue<Outgoing> outgoing = new LinkedBlockingQueue<>();
 
   /**
-   * News that has not gone out yet. Newer news takes its place: the peer's copy is then not of the
-   * version that the news is made for, whereupon it asks for the whole.
+   * The unsent change notification. A newer notification replaces it. The peer then finds that the
+   * patchset does not fit its copy, and asks for the whole CIB.
    */
   private final AtomicReference<Optional<Element>> news = new AtomicReference<>(Optional.empty());
 
@@ -76,7 +76,7 @@ final class RemoteSession implements Peer {
   /**
    * The objects that all sessions of a listener share.
    *
-   * @param manager takes requests, which are judged already
+   * @param manager receives the requests, validates them and passes them to the CIB manager
    * @param closed is notified of each session's end
    */
   record Shared(
@@ -184,7 +184,7 @@ final class RemoteSession implements Peer {
         }
       }
     } catch (IOException e) {
-      // The peer reads no more; the reader learns of it by the socket's end.
+      // The peer no longer reads. Closing the socket also ends this session's reader.
       cutOff(CUT_OFF_BY_END);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

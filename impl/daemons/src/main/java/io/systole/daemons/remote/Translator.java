@@ -6,7 +6,7 @@ import io.systole.remote.TunnelMessage;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** Stands in for one daemon towards one tool of a remote node. */
+/** Emulates one daemon for one tool on a remote node. */
 @FunctionalInterface
 interface Translator {
   /**

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Serves the tools of one remote node, with the rights of the node's name. Never blocks. */
+/** Serves the tools of one remote node, as the user that has the node's name. Never blocks. */
 public final class Tunnel {
   /** The roles that Systole's tools reach from a remote node. */
   public static final ImmutableList<String> ROLES =
@@ -78,8 +78,8 @@ public final class Tunnel {
   }
 
   /**
-   * No access list forbids a node to leave. Nothing moves away from a node in maintenance, so its
-   * executor need not wait.
+   * Handles the remote node's request to shut down, which no access list forbids. Nothing moves
+   * away from a node in maintenance, so that node's executor need not wait.
    */
   private void shutDown(TunnelSession session, TunnelMessage request, Element body)
       throws IpcException {
@@ -99,7 +99,7 @@ public final class Tunnel {
     out.accept(TunnelMessage.of(managed ? "shutdown_ack" : "shutdown_nack", request.session()));
   }
 
-  /** For Systole's own tools. */
+  /** Passes the requests of Systole's own tools on without translation. */
   private record Unchanged(String role, String node) implements Translator {
     @Override
     public void requested(TunnelSession session, TunnelMessage request, Element body) {

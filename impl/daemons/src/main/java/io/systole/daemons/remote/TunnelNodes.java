@@ -20,7 +20,7 @@ record TunnelNodes(ClusterState cluster) {
     return new TunnelNodes(ClusterState.readPresent(cib, now, Origin.LIVE));
   }
 
-  /** Names of nodes are compared without their case. */
+  /** Finds a node by its name, ignoring case. */
   Optional<Node> find(String name) {
     return cluster.nodes().stream()
         .filter(node -> Ascii.equalsIgnoreCase(node.name(), name))

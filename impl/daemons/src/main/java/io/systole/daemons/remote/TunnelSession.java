@@ -24,13 +24,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * One tool on a remote node. A thread of its own handles its requests and events in order. The user
- * that the node reports for the tool is ignored, since the node can report any.
+ * One tool on a remote node. A separate thread handles its requests and events in order. The user
+ * that the node reports for the tool is ignored, since the node could report any user.
  */
 final class TunnelSession implements Peer {
   private static final int MAX_WAITING = 256;
 
-  /** A fencing by several slow devices is the longest request. */
+  /** The timeout of a request. A fencing by several slow devices takes the longest. */
   private static final Duration LONGEST_REQUEST = Duration.ofMinutes(30);
 
   /** The requests to which the CIB manager applies the access lists itself. */
@@ -74,12 +74,12 @@ final class TunnelSession implements Peer {
     request.body().ifPresent(body -> queue(() -> handle(request, body)));
   }
 
-  /** Ends after the requests that have come: a tool may leave without waiting. */
+  /** Ends the session after the queued requests, since a tool may leave without waiting. */
   void finish() {
     waiting.add(() -> open = false);
   }
 
-  /** Asks a daemon of this node with the rights of the remote node's name. */
+  /** Asks a daemon of this node, as the user that has the remote node's name. */
   Element ask(String role, Element body) throws IpcException {
     return ask(role, body, this::askAsCluster);
   }
@@ -125,7 +125,7 @@ final class TunnelSession implements Peer {
     return daemon(role).request(body, LONGEST_REQUEST);
   }
 
-  /** As {@link #ask}, for a request that takes its answer itself. */
+  /** As {@link #ask}, but the answer or the error goes to the given request. */
   void pass(String role, IpcRequest request) {
     pass(role, this::askAsCluster, request);
   }
@@ -150,7 +150,7 @@ final class TunnelSession implements Peer {
     out.accept(request.answer(body));
   }
 
-  /** Pacemaker's answer to a request that has no other. */
+  /** Sends Pacemaker's empty acknowledgement, if the request wants a response. */
   void acknowledge(TunnelMessage request) {
     if (request.wantsResponse()) {
       answer(request, Element.of("ack", "status", "0"));

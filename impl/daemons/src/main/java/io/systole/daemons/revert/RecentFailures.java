@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 record RecentFailures(RevertAttempt.Daemon cib, RevertAttempt.Daemon attributes) {
 
   /**
-   * Clears the failures since a time. Of a service that is down it clears all, because the clocks
-   * of nodes may differ.
+   * Clears the failures since a time. For a service that is down it clears all failures, because
+   * the clocks of nodes may differ.
    */
   void clear(Instant since, List<String> down) throws IOException {
     ClusterState cluster = Services.present(cib.ask(Element.of("query")));
@@ -53,8 +53,8 @@ record RecentFailures(RevertAttempt.Daemon cib, RevertAttempt.Daemon attributes)
   }
 
   /**
-   * An active resource keeps its history. Only that shows that it runs with the reverted
-   * parameters.
+   * Clears a resource's failures on a node. An active resource keeps its history, which alone shows
+   * that it still runs with the parameters of the reverted change.
    */
   private void clear(ClusterState cluster, Node node, String id) throws IOException {
     if (instances(cluster, id).noneMatch(one -> one.status().running().contains(node))) {

@@ -36,11 +36,11 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * Keeps or undoes a change whose deadline has passed. It blocks. Its change is bound to the version
- * that it has read, so only one node's attempt succeeds.
+ * Keeps or undoes a change whose deadline has passed. An attempt blocks. Its edit is bound to the
+ * version that it has read, so only one node's attempt succeeds.
  *
  * <p>It acts with the rights of the cluster. So it undoes only the one change that has stored the
- * order, and only if no administrator has changed anything since.
+ * pending revert, and only if no administrator has changed anything since.
  *
  * @param reverted receives the time of a change that was undone, and the services that were down
  */
@@ -52,14 +52,14 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     Element ask(Element request) throws IOException;
   }
 
-  /** The configurations around the change that has stored the order. */
+  /** The configurations before and after the change that has stored the pending revert. */
   private record Step(Cib before, Cib after, Instant time) {}
 
   /**
    * Returns the decision, or empty if it is postponed or left to another node.
    *
-   * @param lastResort whether to remove the order if this node's history lacks the change
-   * @param interrupted whether a command has made a temporary change since the order
+   * @param lastResort whether to drop the revert if this node's history lacks the change
+   * @param interrupted whether a command has made a temporary change since the revert was stored
    */
   Optional<RevertDecided> run(PendingRevert order, boolean lastResort, boolean interrupted)
       throws IOException, CibException {
@@ -87,7 +87,7 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
         new ConfigurationMerge(cib.root(), step.get().before().root(), false).merged();
     List<CibEdit> edits = new ArrayList<>(ConfigurationEdits.between(cib.root(), restored));
     edits.addAll(Authors.edits(cib.root(), restored, Optional.of(Author.Simple.ADMINISTRATOR)));
-    // Nobody is there to clean up first, as a command would ask.
+    // Erase failures that the revert would revive: no administrator can clean them up first.
     for (RevivedFailure failure : RevivedFailure.between(cib.root(), restored)) {
       Stream.of(failure.orphan().id(), failure.orphan().configId())
           .distinct()
@@ -99,7 +99,7 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     return decision;
   }
 
-  /** Removes an order before its deadline if a later change has cancelled it. */
+  /** Removes a pending revert before its deadline if a later change has cancelled it. */
   Optional<RevertDecided> dropIfCancelled(PendingRevert order, Cib applied)
       throws IOException, CibException {
     Cib cib = Cib.of(manager.ask(Element.of("query")));
@@ -134,8 +134,9 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
   }
 
   /**
-   * Goes back from the present version. The history drops old automatic changes, which leaves an
-   * equal gap in numbers and versions. Any other gap could hide that the order was stored anew.
+   * Searches the history backwards for the change that stored the revert. Dropped automatic changes
+   * leave equal gaps in numbers and versions. Any other gap ends the search: it could hide a
+   * change.
    */
   private Optional<Step> step(Cib cib, PendingRevert order) throws IOException, CibException {
     CibVersion present = cib.version().ofConfiguration();

@@ -23,8 +23,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Waits for the deadline of a {@link PendingRevert}, and starts attempts until the CIB has none. It
- * has a timer only while the CIB has one. For the controller's event loop alone.
+ * Waits for the deadline of a {@link PendingRevert}, and starts attempts until the revert is gone
+ * from the CIB. A timer runs only while a revert is pending. For the controller's event loop.
  */
 public final class RevertWatch implements AutoCloseable {
 
@@ -32,8 +32,8 @@ public final class RevertWatch implements AutoCloseable {
   private static final Duration RETRY = Duration.ofSeconds(5);
 
   /**
-   * A node without the earlier configuration leaves this much time to the others. A controller that
-   * begins after the deadline leaves it to the services.
+   * How long a node that lacks the earlier configuration waits for the other nodes. Also how long a
+   * controller that starts after the deadline waits for the services.
    */
   private static final Duration GRACE = Duration.ofMinutes(1);
 
@@ -45,13 +45,13 @@ public final class RevertWatch implements AutoCloseable {
   private Optional<PendingRevert> pending = Optional.empty();
   private Optional<EventLoop.Timer> timer = Optional.empty();
 
-  /** The first CIB with the pending order that this controller has seen. */
+  /** The first CIB with the pending revert that this controller has seen. */
   private Cib applied = Cib.empty();
 
   private CibVersion configured = CibVersion.ZERO;
   private boolean cancelled;
 
-  /** Whether a command has made a temporary change under the pending order. */
+  /** Whether a command has made a temporary change while the revert is pending. */
   private boolean interrupted;
 
   private boolean hasSeenCib;

@@ -12,7 +12,7 @@ import io.systole.kernel.AgentName;
 import java.io.IOException;
 import java.time.Duration;
 
-/** The programs that a role starts. Only the methods that return metadata, and kill, block. */
+/** The programs that a role starts. Only {@code kill} and the metadata methods block. */
 public interface Agents {
 
   AgentRun start(AgentCall call);

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.logging.Level;
 
 /**
- * Names the boot to which this node's transient attributes belong. They also end with an orderly
- * stop, but a DC cannot purge them on the nodes that miss the stop. So such a stop changes the
+ * Names the boot to which this node's transient attributes belong. The attributes also end with a
+ * clean stop, but a DC cannot purge them on nodes that are absent then. So that stop changes the
  * name.
  */
 public final class AttributeBoot {
@@ -28,7 +28,7 @@ public final class AttributeBoot {
     }
   }
 
-  /** Records an orderly stop that other nodes miss. */
+  /** Records a clean stop that some other nodes miss because they are absent. */
   public static void end(RoleContext context) {
     try (Disk.OpenFile file = context.platform().disk().open(stops(context))) {
       file.append(new byte[] {'\n'});

@@ -12,29 +12,29 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Names one run of this node, from when it gets power until it loses it. What an executor remembers
- * of another run is void, since nothing of what ran then runs now. So are the node's attributes.
+ * Identifies one run of this node, from power-on to power-off. An executor's journal of another run
+ * is void, since no resource survives the end of a run. The node's attributes are void too.
  */
 public final class BootId {
 
   private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
   private static final String FILE = "run-id";
 
-  /** Begins a mark that lasts only as long as its process. */
+  /** The prefix of an id that could not be stored, and so lasts only as long as its process. */
   private static final String UNKEPT = "unkept-";
 
   private BootId() {}
 
-  /** Whether another mark than this one proves that the node has lost its power. */
+  /** Whether the id is stored, so that a different id proves a loss of power. */
   public static boolean isKept(String mark) {
     return !mark.startsWith(UNKEPT);
   }
 
   /**
-   * The mark of this run: the kernel's, and one in a folder that is lost with the node's power,
-   * which distinguishes the runs of a node that shares its machine with others.
+   * The id of this run: the kernel's boot id, plus an id in a folder that is lost with the node's
+   * power. The second part distinguishes the runs of a node that shares its machine with others.
    *
-   * @param memory the folder; it is made if it is not there
+   * @param memory the folder; it is created if it is missing
    */
   public static String of(Path memory, Logger log) {
     try {
@@ -50,7 +50,7 @@ public final class BootId {
     }
   }
 
-  /** As much of the mark of this run as this user may read. It makes no file. */
+  /** As much of the id of this run as this user may read. Creates no file. */
   public static String visible(Path memory) throws IOException {
     Path file = memory.resolve(FILE);
     String kernel = Files.readString(BOOT_ID).strip() + "/";
@@ -70,7 +70,7 @@ public final class BootId {
     return read(file);
   }
 
-  /** Roles start at the same time. A link is made whole, and by one of them alone. */
+  /** Creates the id file by a hard link, which is atomic: roles start at the same time. */
   private static void make(Path file) throws IOException {
     String id = UUID.randomUUID().toString();
     Path draft = file.resolveSibling("." + id);
@@ -78,7 +78,7 @@ public final class BootId {
       PrivateFiles.write(draft, id);
       Files.createLink(file, draft);
     } catch (FileAlreadyExistsException anotherRoleWasFirst) {
-      // Its id holds for all.
+      // The other role's id is used.
     } finally {
       Files.deleteIfExists(draft);
     }

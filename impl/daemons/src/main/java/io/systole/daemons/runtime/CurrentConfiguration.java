@@ -19,15 +19,15 @@ import java.util.logging.Logger;
 
 /**
  * The configuration of a process, with the nodes, votes and times that {@code corosync.conf} has
- * now. Corosync reloads that file while it runs, and a reload need not make a view. All other
- * settings stay those of the start. Safe to use from any thread.
+ * now. Corosync reloads that file while it runs, and a reload need not cause a new view. All other
+ * settings keep their values from the start. Safe to use from any thread.
  */
 public final class CurrentConfiguration implements AutoCloseable {
 
   /** The file is also read at this interval, since the kernel does not report every change. */
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  /** A writer counts as finished after this time without an event. */
+  /** A write of the file counts as finished after this time without a file event. */
   private static final Duration WRITING = Duration.ofMillis(50);
 
   private static final Logger LOG = Logger.getLogger(CurrentConfiguration.class.getName());
@@ -50,12 +50,12 @@ public final class CurrentConfiguration implements AutoCloseable {
     listeners.add(listener);
   }
 
-  /** Watches the file until {@link #close}. The embedded engine has none. */
+  /** Watches {@code corosync.conf} until {@link #close}. The embedded engine has no such file. */
   public void follow() {
     follow(INTERVAL, WRITING);
   }
 
-  /** The same with other times than {@link #INTERVAL} and {@link #WRITING}. */
+  /** Watches the file with other times than {@link #INTERVAL} and {@link #WRITING}. */
   void follow(Duration interval, Duration writing) {
     follower =
         current
@@ -103,9 +103,7 @@ public final class CurrentConfiguration implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns only if the kernel reports no changes. Tools replace the file, so its folder counts.
-   */
+  /** Watches the file's folder, as tools replace the file. Returns only if it cannot watch. */
   private void followEvents(Path file, Duration interval, Duration writing)
       throws InterruptedException {
     try (WatchService events = file.getFileSystem().newWatchService()) {

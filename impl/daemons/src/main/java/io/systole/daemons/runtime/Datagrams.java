@@ -2,15 +2,15 @@ package io.systole.daemons.runtime;
 
 import java.net.InetSocketAddress;
 
-/** A socket for small messages beside the engine. They may be lost, repeated or forged. */
+/** A socket for small messages outside the engine. Messages may be lost, repeated or forged. */
 public interface Datagrams extends AutoCloseable {
-  /** Longer messages are cut. */
+  /** The size limit of a message. Longer messages are cut. */
   int MAX_BYTES = 1200;
 
   /** The address to which peers send. */
   InetSocketAddress address();
 
-  /** Never blocks. */
+  /** Sends a message. Never blocks. */
   void send(InetSocketAddress to, byte[] message);
 
   @Override

@@ -11,7 +11,7 @@ public interface EngineFactory {
   /**
    * Opens a connection that the caller closes.
    *
-   * @param role who opens it, for the engine's logs
+   * @param role the calling role, for the engine's logs
    * @param build the build id of the process
    */
   ClusterEngine open(NodeConfiguration configuration, String role, String build)

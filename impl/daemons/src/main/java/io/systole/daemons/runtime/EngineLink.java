@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class EngineLink implements AutoCloseable {
 
-  /** Messages that may wait for the engine to take them. */
+  /** The most messages that may wait for the engine. Beyond this, the process ends. */
   public static final int MAX_WAITING = 65_536;
 
   private final RoleContext context;
@@ -43,7 +43,7 @@ public final class EngineLink implements AutoCloseable {
   /**
    * Begins to join groups. If the engine refuses, the role's process ends with its reason.
    *
-   * @param listeners for each group, called on the event loop
+   * @param listeners the listener of each group, called on the event loop
    */
   public static EngineLink open(
       RoleContext context, ImmutableMap<String, EngineListener> listeners) {
@@ -76,7 +76,7 @@ public final class EngineLink implements AutoCloseable {
   public void close() {
     closed = true;
     worker.close();
-    // Not by the worker, which may wait for the engine to take a message.
+    // Leave on another thread, since the worker may be blocked in sending a message.
     context.platform().aside("leave", this::leave);
   }
 

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import java.util.logging.Level;
 
 /**
- * A role's place in the group {@code epoch}, in which the DC makes its epoch known. Whoever only
- * listens there goes on with its work when the engine is lost, and takes its place again when the
- * engine is back. For the role's event loop alone.
+ * A role's membership in the group {@code epoch}, in which the DC announces its epoch. The role
+ * keeps working when the engine is lost, and joins again when the engine is back. Only the role's
+ * event loop may use this.
  */
 public final class EpochGroup implements AutoCloseable {
 
@@ -83,7 +83,7 @@ public final class EpochGroup implements AutoCloseable {
     ask();
   }
 
-  /** Asks in each view until there is an answer: a message may be lost when a view ends. */
+  /** Asks for the epoch in each view until it is known: a message may be lost with a view. */
   private void ask() {
     membership
         .filter(m -> !informed && m.listener().inView)
@@ -133,7 +133,7 @@ public final class EpochGroup implements AutoCloseable {
   /** Passes events from the engine's thread to the loop. */
   private final class OnLoop implements EngineListener {
 
-    /** For the loop alone: an end may come there before the beginning. */
+    /** For the loop only. The disconnection may reach the loop before the result of the join. */
     private boolean lost;
 
     private boolean inView;

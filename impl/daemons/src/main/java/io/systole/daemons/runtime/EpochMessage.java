@@ -11,7 +11,7 @@ public final class EpochMessage {
   /** The group in which the message is sent. */
   public static final String GROUP = "epoch";
 
-  /** Asks the DC for its epoch, for a role that was not there when it was opened. */
+  /** Asks the DC for its epoch, for a role that has missed the announcement. */
   public static final Element WANTED = Element.of("epoch-wanted");
 
   private static final String REPEATED = "repeated";
@@ -21,7 +21,7 @@ public final class EpochMessage {
 
   private EpochMessage() {}
 
-  /** The message that makes an epoch known. */
+  /** The message that announces an epoch. */
   public static Element of(Epoch epoch) {
     Element.Builder word = Element.builder(WORD);
     EpochCodec.write(epoch, NUMBER, COORDINATOR, word);
@@ -38,9 +38,9 @@ public final class EpochMessage {
   }
 
   /**
-   * The epoch that a message makes known.
+   * Reads the epoch that a message announces.
    *
-   * @throws CibException if it makes none known
+   * @throws CibException if the message announces no epoch
    */
   public static Epoch read(Element message) throws CibException {
     if (!message.is(WORD)) {

@@ -8,14 +8,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Handles a role's events one after another: all that a role decides, it decides here. Sockets,
+ * Handles a role's events one after another. A role makes all its decisions on this loop. Sockets,
  * processes and the engine run on other threads and only post events.
  *
- * <p>An event that throws ends the loop: what the role believes can't be trusted any more.
+ * <p>An event that throws ends the loop, since the role's state can no longer be trusted.
  */
 public final class EventLoop implements Executor {
 
-  /** Events that the loop's own handlers may have posted to it and that were not handled yet. */
+  /** The most unhandled events that the loop's own handlers may post to it. */
   public static final int MAX_OWN_WAITING = 65_536;
 
   private final String name;
@@ -24,39 +24,35 @@ public final class EventLoop implements Executor {
   private final Deque<Runnable> own = new ArrayDeque<>();
   private volatile boolean stopping;
 
-  /** A call that is to come. */
+  /** A scheduled event that can be cancelled. */
   public interface Timer {
 
-    /** When this was called on the loop, the timer's event is not handled any more. */
+    /** Cancels the timer. If called on the loop, the timer's event is certain not to run. */
     void cancel();
   }
 
-  /** Gives a loop its turns, one at a time: a thread, or the simulator. */
+  /** Runs a loop's turns one at a time: a thread, or the simulator. A turn handles one event. */
   public interface Driver {
 
-    /** Has a turn run after those that were submitted before. May wait for room. */
+    /** Queues a turn after the earlier turns. May block while the queue is full. */
     void submit(String what, Runnable turn);
 
-    /** As {@link #submit}, but the caller's thread may take the turn if no other is due. */
+    /** As {@link #submit}, but the caller's thread may run the turn if the loop is idle. */
     default void lend(String what, Runnable turn) {
       submit(what, turn);
     }
 
-    /** Has a turn run when {@code delay} has passed. Cancelling may come too late. */
+    /** Runs a turn when {@code delay} has passed. A cancellation may come too late. */
     Timer schedule(Duration delay, String what, Runnable turn);
 
     /** Whether the caller runs within a turn. */
     boolean isInTurn();
 
-    /** No more turns are wanted. */
+    /** Stops running turns. */
     void stop();
   }
 
-  /**
-   * Makes a loop.
-   *
-   * @param failed receives the exceptions that events throw, on the loop
-   */
+  /** @param failed receives the exceptions that events throw, on the loop */
   public EventLoop(String name, Driver driver, Consumer<Throwable> failed) {
     this.name = name;
     this.driver = driver;
@@ -77,10 +73,10 @@ public final class EventLoop implements Executor {
   }
 
   /**
-   * Has {@code handler} run on the loop, after what was posted before. Waits while the mailbox is
-   * full, except on the loop itself. Once the loop is stopping nothing more is handled.
+   * Runs {@code handler} on the loop, after all earlier events. Blocks while the mailbox is full,
+   * except on the loop itself. Once the loop is stopping, nothing more is handled.
    *
-   * @param what the event in a word or two, for logs
+   * @param what a short name of the event, for logs
    */
   public void post(String what, Runnable handler) {
     if (!onLoop()) {
@@ -95,7 +91,7 @@ public final class EventLoop implements Executor {
 
   /**
    * As {@link #post}, but an idle loop handles the event on the caller's thread, which saves waking
-   * its own. Events still run one at a time and in order. The caller must hold no lock.
+   * the loop's thread. Events still run one at a time and in order. The caller must hold no lock.
    */
   public void handle(String what, Runnable handler) {
     if (onLoop()) {
@@ -105,17 +101,14 @@ public final class EventLoop implements Executor {
     }
   }
 
-  /** Has {@code handler} run on the loop once {@code delay} has passed. */
+  /** Runs {@code handler} on the loop once {@code delay} has passed. */
   public Timer after(Duration delay, String what, Runnable handler) {
     LoopTimer timer = new LoopTimer(what);
     timer.start(delay, handler);
     return timer;
   }
 
-  /**
-   * Has {@code handler} run on the loop every {@code period}; when the loop is late, once and not
-   * several times.
-   */
+  /** Runs {@code handler} on the loop every {@code period}. Missed runs are not made up. */
   public Timer every(Duration period, String what, Runnable handler) {
     LoopTimer timer = new LoopTimer(what);
     timer.repeat(period, handler);
@@ -143,7 +136,7 @@ public final class EventLoop implements Executor {
     return stopping;
   }
 
-  /** Handles an event, and then those that it has posted. */
+  /** Handles an event, and then the events that its handler has posted. */
   private void turn(Runnable handler) {
     try {
       if (!stopping) {
@@ -158,7 +151,7 @@ public final class EventLoop implements Executor {
     }
   }
 
-  /** Swallows its event if it was cancelled while that waited for its turn. */
+  /** A timer that drops its event if it is cancelled while the event is queued. */
   private final class LoopTimer implements Timer {
 
     private final String what;

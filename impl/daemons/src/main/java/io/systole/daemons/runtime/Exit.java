@@ -5,7 +5,7 @@ public enum Exit {
   OK(0),
   /** The command line is wrong. */
   USAGE(64),
-  /** Something that the role needs is not there. */
+  /** Something that the role needs is unavailable. */
   UNAVAILABLE(69),
   /** A broken invariant or an unexpected error. The output of the process cannot be trusted. */
   INTERNAL(70),
@@ -14,8 +14,8 @@ public enum Exit {
   /** The configuration can't be used. */
   CONFIGURATION(78),
   /**
-   * The cluster counts the node as fenced. Somebody has to look before it is started again.
-   * Pacemaker ends with the same number.
+   * The cluster counts the node as fenced. An administrator has to check the node before it is
+   * started again. Pacemaker uses the same exit code.
    */
   FENCED(100);
 

@@ -1,16 +1,16 @@
 package io.systole.daemons.runtime;
 
 /**
- * Keeps the heap in proportion to what is in use. By itself the serial collector of Java 25 leaves
- * old garbage until the heap has its greatest size, which may be gigabytes, and until then keeps
- * the space for new objects as small as it was at the start.
+ * Keeps the heap in proportion to the live data. By itself, the serial collector of Java 25 leaves
+ * old garbage until the heap has its maximum size, which may be gigabytes. Until then it also keeps
+ * the young generation as small as it was at the start.
  */
 public final class HeapKeeper {
 
-  /** So much growth is not worth a pause. */
+  /** The least growth, in bytes, that is worth the pause of a garbage collection. */
   private static final long LEAST_GROWTH = 32L << 20;
 
-  /** A heap whose size has stayed for so many looks has its burst of work behind it. */
+  /** After this many checks with an unchanged heap size, a burst of work counts as over. */
   private static final int CALM_LOOKS = 4;
 
   private final Runtime heap = Runtime.getRuntime();
@@ -21,7 +21,7 @@ public final class HeapKeeper {
 
   HeapKeeper() {}
 
-  /** Looks at the heap of this process from now on. */
+  /** Starts to check the heap of this process periodically. */
   public static void start() {
     new HeapKeeper().lookAtNextBeat();
   }

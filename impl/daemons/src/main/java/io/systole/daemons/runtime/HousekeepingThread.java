@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** The one thread that looks after a process. It wakes up once for all that have one period. */
+/** The one thread for a process's periodic chores. Tasks of one period share a wake-up. */
 public final class HousekeepingThread {
 
   private static final ScheduledExecutorService THREAD = Threads.timers("beat", 1);
@@ -17,7 +17,7 @@ public final class HousekeepingThread {
     in(period.minusNanos(Math.floorMod(System.nanoTime(), period.toNanos())), task);
   }
 
-  /** Runs a task after a delay. Its failure is that of a thread, since the future has no reader. */
+  /** Runs a task after a delay. A failure goes to the thread's uncaught exception handler. */
   public static void in(Duration delay, Runnable task) {
     Runnable reporting =
         () -> {

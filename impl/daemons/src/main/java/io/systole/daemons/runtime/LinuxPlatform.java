@@ -77,7 +77,7 @@ public record LinuxPlatform(RoleContext context) implements Platform {
     Thread.ofVirtual()
         .name(name)
         .uncaughtExceptionHandler((_, cause) -> {
-          // The role waits for the end of this work.
+          // A failure is fatal, since the role would wait forever for the end of this work.
           if (context.loop().isStopping()) {
             context.log().log(Level.FINE, name + " has failed after the end of its role", cause);
           } else {

@@ -12,10 +12,10 @@ import java.util.concurrent.locks.ReentrantLock;
 /** The thread of an event loop, with its mailbox and its timers. */
 public final class LoopThread implements EventLoop.Driver {
 
-  /** Events of others that may wait; who posts more waits until there is room. */
+  /** The most queued events from other threads. A thread that posts more blocks. */
   public static final int MAX_WAITING = 65_536;
 
-  /** A time from a configuration may be one of a million years. */
+  /** The longest delay. It prevents an overflow, as a configured time may be huge. */
   private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
 
   private final Thread thread;
@@ -176,7 +176,7 @@ public final class LoopThread implements EventLoop.Driver {
     }
   }
 
-  /** Waits for a turn. A timer that has run out goes behind the events that wait already. */
+  /** Waits for the next turn. An expired timer is queued behind the waiting events. */
   private Optional<Turn> next() throws InterruptedException {
     lock.lock();
     try {

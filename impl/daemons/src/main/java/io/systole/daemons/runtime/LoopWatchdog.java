@@ -5,12 +5,12 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Looks at a loop from outside of it, and writes its stack to the log when one event takes too
- * long. What is to be done about a loop that stays stuck is the supervisor's decision.
+ * Watches an event loop from another thread, and logs the loop's stack when one event takes too
+ * long. The supervisor decides what happens to a loop that stays stuck.
  */
 public final class LoopWatchdog implements AutoCloseable {
 
-  /** An event that takes longer is worth the administrator's notice. */
+  /** An event that takes longer than this is logged as a warning. */
   public static final Duration LIMIT = Duration.ofSeconds(5);
 
   private final LoopThread loop;
@@ -25,7 +25,7 @@ public final class LoopWatchdog implements AutoCloseable {
     this.limitNanos = limit.toNanos();
   }
 
-  /** Watches from now on. */
+  /** Starts to watch the loop. */
   public static LoopWatchdog watch(LoopThread loop, Logger log, Duration limit) {
     LoopWatchdog watchdog = new LoopWatchdog(loop, log, limit);
     watchdog.lookAtNextBeat();

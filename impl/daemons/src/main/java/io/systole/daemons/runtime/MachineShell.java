@@ -12,8 +12,8 @@ import java.util.Iterator;
 import java.util.Optional;
 
 /**
- * A machine in its role: takes steps on the event loop and has their effects performed in order. A
- * broken invariant is thrown, which ends the process.
+ * Runs a state machine for a role: takes its steps on the event loop and performs their effects in
+ * order. A broken invariant throws an exception, which ends the process.
  */
 public final class MachineShell<S, E, F> {
 
@@ -27,15 +27,15 @@ public final class MachineShell<S, E, F> {
     /**
      * Carries out one effect.
      *
-     * @param id the message's name, for an effect that {@link Sends}
+     * @param id the message's id, for an effect that {@link Sends}
      */
     void perform(F effect, Optional<MessageId> id);
   }
 
   /**
-   * A machine with what it begins in.
+   * A machine with its initial state and its invariants.
    *
-   * @param name as in traces
+   * @param name the machine's name in traces
    */
   public record Parts<S, E, F>(
       String name, Machine<S, E, F> machine, S initial, Invariants<S> invariants) {}
@@ -56,7 +56,7 @@ public final class MachineShell<S, E, F> {
   }
 
   /**
-   * The same for a role that performs effects in a way of its own.
+   * Opens only the runner of a machine, for a role that performs the effects itself.
    *
    * @throws RoleException if the trace can't be written
    */

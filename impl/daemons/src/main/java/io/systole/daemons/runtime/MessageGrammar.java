@@ -20,25 +20,24 @@ import java.util.logging.Logger;
 
 /**
  * Validates a role's messages against {@code schemas/ipc/ROLE.rnc}. Messages from clients are
- * always validated. Those from the role or another daemon of its build are validated only if the
+ * always validated. Messages from the role or another daemon of its build are validated only if the
  * property {@code systole.messages} or the variable {@code SYSTOLE_MESSAGES} is {@code strict}, as
- * in tests and the demo. They can be invalid only through a defect of ours, which should not stop
- * production.
+ * in tests and the demo. Only a bug can make them invalid, and that should not stop production.
  */
 public final class MessageGrammar implements MessageCheck {
 
-  /** Marks the log line about a message of ours that violates its grammar. */
+  /** Marks the log line about a role's own message that violates its grammar. */
   static final String VIOLATION = "schema-violation";
 
-  /** Frames with what they are about. Deeper lies data. */
+  /** How many levels of a message are validated. Deeper elements are payload. */
   private static final int DEPTH = 4;
 
   private static final String STRICT = "strict";
   private static final int LONGEST_QUOTE = 600;
 
   /**
-   * The clients whose requests contain no input of a user. An executor usually has no others, and
-   * so never compiles its grammar. That would take 0.15 s at the first change by an agent.
+   * The clients whose requests contain no user input. An executor usually has no other clients, so
+   * it never compiles its grammar, which would take 0.15 s at the first change by an agent.
    */
   private static final ImmutableSet<String> OWN_CLIENTS =
       ImmutableSet.of("controller", "supervisor", Peer.WAITING_AGENT);

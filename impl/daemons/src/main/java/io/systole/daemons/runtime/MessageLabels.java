@@ -23,7 +23,7 @@ public final class MessageLabels {
         .build();
   }
 
-  /** The cause that a message is; what has no label counts as sent by nobody's step. */
+  /** Reads a message's label as the cause of a step. A missing label reads as zeros. */
   public static Cause cause(NodeName sender, Element message) {
     return new Cause.Received(
         new MessageId(

@@ -34,7 +34,7 @@ public final class NodeAgents {
         new MachineWatcher(runner::unit, starts, settings.services().bus(), context.log()));
   }
 
-  /** The resource agents of a node. A program may have been installed before any call. */
+  /** The resource agents of a node. {@code beforeCall} picks up newly installed programs. */
   public record ResourceAgents(
       AgentRunner runner, Runnable beforeCall, StartTimes starts, Watcher watcher) {
 

@@ -12,8 +12,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * All that a role uses of its machine, beside the engine: time, chance, threads, the disk, sockets
- * and child processes. The simulator has its own, and so runs the roles themselves.
+ * Everything that a role uses of its host, except the engine: time, randomness, threads, disk,
+ * sockets and child processes. The simulator has its own implementation, to run the real roles.
  */
 public interface Platform {
 
@@ -28,21 +28,21 @@ public interface Platform {
 
   int processors();
 
-  /** Differs after each loss of power. */
+  /** The id of this run of the node. It differs after each loss of power. */
   String runId();
 
   Disk disk();
 
-  /** The node's agents. The caller keeps them, since they remember metadata. */
+  /** Creates the node's agents. The caller keeps the object, since it caches metadata. */
   Agents agents();
 
-  /** Runs work that may block, beside the event loop. */
+  /** Runs work that may block, outside the event loop. */
   void aside(String name, Runnable work);
 
   /** Runs work whose only effect is that later work is faster. A simulation leaves it out. */
   default void warmUp(Runnable work) {}
 
-  /** A place for work that may block and has to keep its order. */
+  /** Creates a worker for tasks that may block and must run in order. */
   Worker worker(String name);
 
   /** Connects to another role of the node. May block. */
@@ -58,7 +58,7 @@ public interface Platform {
   /** Random bytes that nobody can guess. */
   byte[] secret(int length);
 
-  /** Where a machine reports its steps. */
+  /** Opens the trace to which a state machine writes its steps. */
   Trace trace(String machine) throws RoleException;
 
   /**
@@ -72,12 +72,12 @@ public interface Platform {
   /** Runs tasks one after another. */
   interface Worker extends Executor, AutoCloseable {
 
-    /** Takes no more tasks. Those that wait still run. */
+    /** Accepts no more tasks. Queued tasks still run. */
     @Override
     void close();
 
     /**
-     * Waits until a closed worker has run its tasks. One without a thread does not wait.
+     * Waits until a closed worker has run its tasks. A worker without a thread returns at once.
      *
      * @return false if the limit has passed
      */

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 /** Runs agents as processes of this machine. A role loads only the kinds that it uses. */
 final class ProcessAgents implements Agents {
 
-  /** As whom alert agents run on a node whose daemons run as root, as under Pacemaker. */
+  /** The user that runs alert agents if the daemons run as root, as under Pacemaker. */
   private static final String ALERT_USER = "hacluster";
 
   private final ProcessGroups groups = new ProcessGroups();
@@ -41,8 +41,8 @@ final class ProcessAgents implements Agents {
   }
 
   /**
-   * A node with a group for administrators has {@link #ALERT_USER} in it. On one without, nobody
-   * but the daemons' own user could ask them anything, so agents run as that user.
+   * The account for alert agents. A node's group of administrators includes {@link #ALERT_USER}.
+   * Without a group, only the daemons' user may reach the daemons, so agents run as that user.
    */
   private static Optional<AlertAgents.Account> account(RoleContext context) {
     return System.getProperty("user.name").equals("root")

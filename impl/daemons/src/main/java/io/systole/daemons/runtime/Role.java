@@ -5,30 +5,30 @@ import io.systole.ipc.Peer;
 
 /**
  * One of a node's daemons. All methods but {@link #prepare} are called on the role's event loop,
- * and none of them waits for anything that takes time.
+ * and must not block.
  */
 public interface Role {
 
-  /** As in {@code systoled ROLE}; also the name of its socket. */
+  /** The name in {@code systoled ROLE}, which is also the name of the role's socket. */
   String name();
 
   /**
-   * Begins. The role's socket is there already, and what clients ask comes after this.
+   * Starts the role. Its socket is open already, and requests are delivered after this call.
    *
    * @throws RoleException if the role can't work; the process ends with the reason
    */
   void start(RoleContext context) throws RoleException;
 
   /**
-   * Finds out what {@link #requested} will need and what may take time. Called on the thread of the
-   * client's connection, which waits; other clients do not.
+   * Does the slow look-ups that {@link #requested} will need. Called on the thread of the client's
+   * connection, so only that client waits.
    */
   default void prepare(IpcRequest request) {}
 
-  /** A client asks. {@code <ping/>} is answered before it comes here. */
+  /** Handles a client's request. The host answers {@code <ping/>} itself. */
   void requested(IpcRequest request);
 
-  /** A client has gone. */
+  /** Called when a client has disconnected. */
   default void closed(Peer peer) {}
 
   /**

@@ -17,9 +17,7 @@ public interface RoleContext {
   /** The role's name. */
   String role();
 
-  /**
-   * Its engine follows {@code corosync.conf}. So ask at each use, and keep no copy of the nodes.
-   */
+  /** The current configuration. Keep no copy: its nodes follow {@code corosync.conf}. */
   NodeConfiguration configuration();
 
   /** Runs {@code handler} on the loop after each change of the engine's nodes, votes or times. */
@@ -32,19 +30,16 @@ public interface RoleContext {
 
   Logger log();
 
-  /** Names the program that runs: two builds that differ in anything have different ids. */
+  /** The build id of the running program. Builds that differ in anything have different ids. */
   String build();
 
-  /** Differs between any two runs of this role on this node. It has no order. */
+  /** A number that differs between any two runs of this role on this node. It is not ordered. */
   long incarnation();
 
   /** The folder of the image that runs, with {@code agents} in it; none in a test's JVM. */
   Optional<Path> image();
 
-  /**
-   * A new connection to the engine; whoever asked closes it. May block for as long as the engine
-   * takes to answer.
-   */
+  /** Opens a connection to the engine, which the caller closes. May block. */
   ClusterEngine openEngine() throws EngineException;
 
   /** Ends the process (in compact mode, the node) because of a cause that no role can survive. */

@@ -23,12 +23,12 @@ public final class RoleException extends Exception {
     this.misconfigured = misconfigured;
   }
 
-  /** As the other, for what has no cause but the configuration. */
+  /** A failure that only the configuration causes, without an underlying exception. */
   public static RoleException misconfigured(String message) {
     return new RoleException(message, null, true);
   }
 
-  /** The configuration has to be corrected first; to try again is no use. */
+  /** A failure that no retry can fix: the configuration has to be corrected first. */
   public static RoleException misconfigured(String message, Throwable cause) {
     return new RoleException(message, cause, true);
   }
@@ -38,7 +38,7 @@ public final class RoleException extends Exception {
     return misconfigured;
   }
 
-  /** The same for another thread to throw, with this one's stack below its own. */
+  /** A copy for another thread to throw, with this exception as its cause. */
   public RoleException again() {
     return new RoleException(String.valueOf(getMessage()), this, misconfigured);
   }

@@ -38,7 +38,7 @@ import java.util.logging.Logger;
 /** Runs one role: its loop, its watchdog and its socket. */
 public final class RoleHost implements AutoCloseable {
 
-  /** How long a role may take to give back what it holds. */
+  /** How long a role may take to stop. */
   private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
 
   private static final ImmutableSortedSet<String> SENT_CIBS =
@@ -59,7 +59,7 @@ public final class RoleHost implements AutoCloseable {
    * @param engines opens the engine
    * @param build the build id that is sent to peers
    * @param fatal receives errors that no role can survive; it ends the process
-   * @param servers of the roles that run, by name
+   * @param servers the servers of the running roles, by name
    */
   public record Surroundings(
       CurrentConfiguration current,
@@ -68,7 +68,7 @@ public final class RoleHost implements AutoCloseable {
       Consumer<Throwable> fatal,
       ConcurrentMap<String, IpcServer> servers) {
 
-    /** Before any role runs. */
+    /** Creates the shared objects for a process in which no role runs yet. */
     public Surroundings(
         NodeConfiguration configuration,
         EngineFactory engines,
@@ -101,14 +101,14 @@ public final class RoleHost implements AutoCloseable {
   /**
    * Opens a role's socket and starts the role.
    *
-   * @throws RoleException if the role or its socket can't be started; nothing is left then
+   * @throws RoleException if the role or its socket can't be started; nothing stays open then
    */
   public static RoleHost start(Role role, Surroundings surroundings) throws RoleException {
     return start(role, surroundings, UnaryOperator.identity());
   }
 
   /**
-   * The same with other timers.
+   * Starts a role with replaceable timers.
    *
    * @param timing wraps the thread of the loop, so that a test decides when a timer expires
    */
@@ -125,7 +125,7 @@ public final class RoleHost implements AutoCloseable {
     }
   }
 
-  /** The loop, for whoever wants to see that it turns. */
+  /** The role's event loop, so that a caller can check that it is responsive. */
   public EventLoop loop() {
     return context.loop();
   }
@@ -179,8 +179,8 @@ public final class RoleHost implements AutoCloseable {
                 started.completeExceptionally(e);
               }
             });
-    // The socket first: while another process of this role is alive this one must not begin. What
-    // clients ask meanwhile waits behind the start.
+    // Open the socket first: that fails while another process of this role is alive. Requests that
+    // arrive meanwhile are queued behind the start.
     server = Optional.of(openServer());
     context.surroundings().servers().put(role.name(), server.get());
     problems = Optional.of(ProblemRecorder.attach(context));
@@ -269,7 +269,7 @@ public final class RoleHost implements AutoCloseable {
         .build();
   }
 
-  /** Brings what clients may ask to the loop. */
+  /** Passes the permitted requests of clients to the loop. */
   private final class OnLoop implements ServerHandler {
 
     private final RequestGate gate = context.gate(context.role());
@@ -300,12 +300,12 @@ public final class RoleHost implements AutoCloseable {
     }
   }
 
-  /** The role's view of all this. */
+  /** The context that the hosted role receives. */
   private record Context(
       String role, Surroundings surroundings, EventLoop loop, Logger log, long incarnation)
       implements RoleContext {
 
-    /** A number in JSON holds each of them exactly. */
+    /** The bound of incarnations, so that a JSON number holds each incarnation exactly. */
     private static final long INCARNATIONS = 1L << 48;
 
     Context(String role, Surroundings surroundings, EventLoop loop) {

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A role's connection to another role of its node, which comes back when the other does. All calls
- * to and from it are on the caller's event loop; it never blocks. Replies and events arrive in the
- * order in which the other role has sent them.
+ * A role's connection to another role of its node. The link reconnects when the other role is back.
+ * All calls and callbacks are on the caller's event loop, and never block. Replies and events
+ * arrive in the order in which the other role has sent them.
  */
 public final class RoleLink implements AutoCloseable {
 
@@ -24,8 +24,8 @@ public final class RoleLink implements AutoCloseable {
   private static final Duration SLOWEST_RETRY = Duration.ofSeconds(2);
 
   /**
-   * A long wait is followed by pauses of this fraction of it. On a slow machine, frequent attempts
-   * of the supervisor would take the processor from the daemons that start, which rank below it.
+   * After a long wait, each pause is the time waited divided by this. On a slow machine, frequent
+   * attempts of the supervisor would take the processor from starting daemons of lower priority.
    */
   private static final int WAIT_PER_PAUSE = 25;
 
@@ -41,12 +41,12 @@ public final class RoleLink implements AutoCloseable {
   /** Receives the state of the link and the other role's events. */
   public interface Listener {
 
-    /** The other role is there; what was subscribed before has to be subscribed again. */
+    /** The link is up. Earlier subscriptions are lost and must be renewed. */
     void connected();
 
     void event(Element body);
 
-    /** The other role has gone. What it was asked and did not answer has failed already. */
+    /** The link is down. All unanswered requests have failed already. */
     void disconnected(IpcException reason);
   }
 
@@ -55,7 +55,7 @@ public final class RoleLink implements AutoCloseable {
 
     void replied(Element answer);
 
-    /** See {@link IpcException#kind()} for whether the other role may have done it. */
+    /** {@link IpcException#kind()} shows whether the request may have been carried out. */
     void failed(IpcException reason);
   }
 
@@ -76,7 +76,7 @@ public final class RoleLink implements AutoCloseable {
     return client.isPresent();
   }
 
-  /** Asks. Fails at once when there is no connection. */
+  /** Sends a request. Fails at once when there is no connection. */
   public void request(Element body, ReplyHandler handler) {
     if (client.isEmpty()) {
       handler.failed(absent());
@@ -169,7 +169,7 @@ public final class RoleLink implements AutoCloseable {
   /** Passes events from the connection's thread to the loop. */
   private final class Forwarder implements ClientListener {
 
-    /** For the loop alone: an end may come there before the beginning. */
+    /** For the loop only. The disconnection may reach the loop before the connection does. */
     private boolean begun;
 
     private boolean ended;

@@ -33,7 +33,7 @@ public final class StartState {
     };
   }
 
-  /** The request to the CIB manager. It changes the pairs that a node has, or else adds one. */
+  /** Builds the CIB request that updates the node's {@code standby} pairs, or else adds one. */
   public static Element change(Element listed, String value) {
     List<Element> changed =
         listed.children(SET).stream()

@@ -49,7 +49,7 @@ public final class StateFormat {
                 state, format, CURRENT));
   }
 
-  /** Writes the number. A disk that is full does not keep a node from starting. */
+  /** Writes the format number if it is missing. A full disk only causes a warning. */
   public static void mark(Disk disk, Path state, Logger log) {
     try {
       if (!disk.exists(state.resolve("format"))) {

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeoutException;
  */
 final class Traces {
 
-  /** The event loop waits this long at most, once. */
+  /** How long the event loop waits for a write. After one timeout the trace ends. */
   private static final Duration LONGEST_WRITE = Duration.ofSeconds(3);
 
   private final RoleContext context;
@@ -90,7 +90,7 @@ final class Traces {
     out.flush();
   }
 
-  /** Each line is out before the next step: a trace is wanted most when a process dies. */
+  /** Waits for a write, so that the trace is complete if the process dies in the next step. */
   private void await(Work work) {
     if (ended) {
       return;

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 
 /**
  * Confirms that the view is current. Corosync delivers nothing while it misses a node, except at
- * the last visit of its token. So two messages have to come back, one after the other. For the
- * event loop alone.
+ * the last visit of its token. So this node sends two echo messages, one after the other, and waits
+ * until each has come back. Only the event loop may use this.
  */
 public final class ViewConfirmations {
 
@@ -42,7 +42,7 @@ public final class ViewConfirmations {
     return message.is(ECHO);
   }
 
-  /** The messages of the old view may be lost. */
+  /** Ends all waits, since the echoes of the old view may be lost. */
   public void viewChanged(boolean member) {
     inView = member;
     List<Runnable> ended = List.copyOf(waiting.values());

@@ -8,13 +8,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Logger;
 
 /**
- * Makes the platform threads behind virtual ones at the start, and keeps them. The JDK would make
- * each at its first use, and end the carriers after 30 s without work.
+ * Creates the carrier threads of virtual threads at the start, and keeps them alive. The JDK would
+ * create each carrier at its first use, and end it after 30 s without work.
  */
 public final class VirtualThreads {
   private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
 
-  /** Virtual threads only move messages here. */
+  /** Few carriers suffice, since virtual threads here only move messages. */
   private static final int MAX_CARRIERS = 4;
 
   private static final int KEEP_ALIVE_SECONDS = 20;
@@ -32,7 +32,7 @@ public final class VirtualThreads {
     keepAlive();
   }
 
-  /** Each thread holds its carrier until all run, and then needs the JDK's timer. */
+  /** Forces all carriers and the JDK's timer to start: threads spin until all run, then park. */
   private static void occupy(int carriers) {
     AtomicInteger absent = new AtomicInteger(carriers);
     long begun = System.nanoTime();

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  */
 final class DecisionRecorder {
 
-  /** Of one plan no more is recorded. */
+  /** The most decisions that are recorded for one plan. */
   private static final int MAX_DECISIONS = 1000;
 
   private ImmutableSet<PlanDifference.Decision> decided = ImmutableSet.of();
@@ -56,7 +56,7 @@ final class DecisionRecorder {
           nodes);
     }
 
-    /** A change of the quorum may follow that of its nodes by a plan. */
+    /** The changes since an earlier input. The quorum may change one plan later than the nodes. */
     News since(Input earlier) {
       boolean votes = quorate != earlier.quorate;
       return new News(
@@ -97,7 +97,7 @@ final class DecisionRecorder {
               Sets.filter(node.attributes().keySet(), name -> name.startsWith("fail-count-"))));
     }
 
-    /** For the first plan of a DC, each node has come or gone. */
+    /** The assumed earlier state of an unknown node, so that it counts as joined or lost. */
     Condition opposite() {
       return new Condition(!online, false, false, health, failures);
     }
@@ -149,7 +149,7 @@ final class DecisionRecorder {
         .collect(ImmutableSet.toImmutableSet());
   }
 
-  /** By primitive and node. */
+  /** The tasks of the plan's operations, by primitive and node. */
   private static SetMultimap<List<String>, String> operations(Plan plan) {
     SetMultimap<List<String>, String> all = LinkedHashMultimap.create();
     for (var synapse : plan.graph().synapses()) {

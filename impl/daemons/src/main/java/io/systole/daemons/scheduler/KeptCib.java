@@ -11,8 +11,8 @@ import io.systole.xml.Element;
 import java.time.Duration;
 
 /**
- * The CIB of a client's last question, so that its next one need only contain the changes. To send
- * and parse a large CIB takes longer than to plan with it. For one thread.
+ * The CIB of a client's last request, so that the next request need only contain the changes.
+ * Sending and parsing a large CIB takes longer than planning with it. For one thread.
  */
 final class KeptCib {
 

@@ -34,13 +34,12 @@ import java.util.Set;
 import java.util.logging.Level;
 
 /**
- * The role {@code scheduler}: a CIB in, and a transition graph out. A schedule is computed beside
- * the event loop, which goes on answering whether it is alive. The role also runs brief commands
- * for their launchers.
+ * The role {@code scheduler}: turns a CIB into a transition graph. Plans are computed outside the
+ * event loop, so that the loop still answers pings. The role also runs brief commands for their
+ * launchers.
  */
 public final class SchedulerRole implements Role {
 
-  /** The name of the role. */
   public static final String NAME = "scheduler";
 
   /** The answer to a patchset that does not lead to the client's CIB. */
@@ -50,7 +49,7 @@ public final class SchedulerRole implements Role {
           "the scheduler does not have the CIB that this patchset is for",
           "send the whole CIB");
 
-  /** Pings do not pass through the worker, so they do not notice a plan that never ends. */
+  /** The longest time for a plan. Pings bypass the worker, so they miss a plan that hangs. */
   private static final Duration PLAN_LIMIT = Duration.ofMinutes(5);
 
   /** The maximum number of warnings logged for one configuration. */
@@ -129,7 +128,7 @@ public final class SchedulerRole implements Role {
     journal.close();
   }
 
-  /** A thread cannot be stopped, so the process ends. The supervisor starts another. */
+  /** Plans within the limit, or else ends the process, since a thread cannot be stopped. */
   private void inTime(Runnable planning) {
     RoleContext here = context.orElseThrow();
     here.loop()
@@ -161,7 +160,7 @@ public final class SchedulerRole implements Role {
       request.fail(IpcError.badRequest(String.valueOf(e.getMessage())));
       return;
     } catch (RuntimeException | StackOverflowError e) {
-      // A process that ended would end again, and take the node with it, for the same CIB.
+      // Do not crash: each restart would fail on the same CIB, and finally take the node down.
       kept = Optional.empty();
       context.orElseThrow().log().log(Level.SEVERE, "a schedule failed: " + e, e);
       request.fail(
@@ -172,7 +171,7 @@ public final class SchedulerRole implements Role {
       return;
     }
     Element ages = live.cluster().failureAges().written();
-    // The first operations may end before the decisions are described.
+    // Take the time before the reply: operations may end before the decisions are recorded.
     Instant planned = Instant.ofEpochMilli(context.orElseThrow().platform().nowMillis());
     request.reply(ages.children().isEmpty() ? graph : graph.plus(ages));
     if (request.peer().role().equals("controller")) {
@@ -182,7 +181,7 @@ public final class SchedulerRole implements Role {
     reportOptions(live.cluster().cib());
   }
 
-  /** Any user may ask for a plan and call itself a controller, but only a daemon is the DC. */
+  /** Stores the input of the DC's plans. Checks the user, as anyone can claim to be the DC. */
   private void keepInput(IpcRequest request, Plan live, Element graph, Instant planned) {
     if (Values.isTrue(request.body().attribute("ledger", ""))
         && Access.ownerAndRoot().allows(request.peer().credentials())
@@ -214,7 +213,7 @@ public final class SchedulerRole implements Role {
         .plan(now, elapsed, Values.isTrue(request.body().attribute("ledger", "")));
   }
 
-  /** Logs what the coordinator has not planned the last time already. */
+  /** Logs and records the decisions that the previous plan did not have. */
   private void reportDecisions(Plan plan, Instant planned) {
     List<ClusterEvent.Decided> events = decisions.next(plan, planned);
     if (!events.isEmpty()) {
@@ -223,9 +222,7 @@ public final class SchedulerRole implements Role {
     events.forEach(one -> context.orElseThrow().log().info("plans: " + one.text()));
   }
 
-  /**
-   * Warns of options that count as their defaults: once, and again when they were right between.
-   */
+  /** Warns of options that fall back to their defaults. Each lasting mistake is logged once. */
   private void reportOptions(Element cib) {
     if (cib.at("configuration").map(Element::digest).equals(toldOf)) {
       return;

@@ -38,9 +38,9 @@ public final class PlanKeeper implements AutoCloseable {
   }
 
   /**
-   * Called on the thread that has planned, after the graph was sent. It waits for nothing.
+   * Called on the planning thread, after the graph was sent. Never blocks.
    *
-   * @param graph as it was sent
+   * @param graph the transition graph as it was sent
    */
   public void planned(Cib input, Plan live, Element graph, Instant time) {
     if (live.graph().synapses().stream().noneMatch(one -> LedgerMarks.isWork(one.action()))) {

@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 import java.util.logging.Logger;
 
 /**
- * Stores snapshots. One worker packs them, and another one writes them. So a disk that hangs holds
- * back a bounded number of bytes, and no CIB. A snapshot that finds no room is dropped. No method
- * fails, only {@link #close} waits, and each is safe for any thread.
+ * Stores snapshots. One worker packs them, and another worker writes them. So a hanging disk holds
+ * back a bounded number of bytes, and no CIB. A snapshot is dropped if the queues are full. No
+ * method fails, only {@link #close} waits, and each is safe for any thread.
  */
 final class SnapshotWriter implements AutoCloseable {
 
@@ -29,7 +29,7 @@ final class SnapshotWriter implements AutoCloseable {
   /** The most bytes that wait for the disk, and so also the largest file. */
   static final int MAX_WAITING_BYTES = 8 << 20;
 
-  /** The least that a task for the disk counts, which bounds their number. */
+  /** The least size that a disk task counts as, which bounds the number of queued tasks. */
   static final int TASK_BYTES = 16 << 10;
 
   /** How long a daemon that ends waits for the last snapshots. */
@@ -43,7 +43,7 @@ final class SnapshotWriter implements AutoCloseable {
   private final AtomicInteger unpacked = new AtomicInteger();
   private final AtomicLong waitingBytes = new AtomicLong();
 
-  /** Since the last file that was written. */
+  /** The number of snapshots lost since the last file was written. */
   private final AtomicLong lost = new AtomicLong();
 
   /** Guarded by this. */
@@ -63,9 +63,9 @@ final class SnapshotWriter implements AutoCloseable {
   }
 
   /**
-   * Keeps a CIB, within the limits that its own options set.
+   * Stores a CIB, within the limits that its own options set.
    *
-   * @param millis its time since 1970
+   * @param millis the CIB's time, in milliseconds since 1970
    * @param summary called later on one thread, in the order of these calls. If it is empty, the CIB
    *     is not worth keeping
    */

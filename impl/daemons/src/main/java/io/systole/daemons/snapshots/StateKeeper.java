@@ -13,22 +13,22 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Keeps this node's CIB once it has settled after a change. The input of a plan shows the cluster
- * before its actions, and is lost with its DC. These states show it afterwards, on every node. For
- * the event loop alone.
+ * Stores this node's CIB once it has settled after a change. The input of a plan shows the cluster
+ * before the plan's actions, and is lost with its DC. These states show the cluster afterwards, on
+ * every node. Only the event loop may use this.
  */
 public final class StateKeeper implements AutoCloseable {
 
-  /** A CIB has settled if no change comes between two looks. */
+  /** The interval of the checks. A CIB has settled if no change comes for this long. */
   static final Duration LOOK = Duration.ofSeconds(1);
 
-  /** The first look after a change. Most transitions end sooner. */
+  /** The delay of the first check after a change. Most transitions end sooner. */
   static final Duration FIRST_LOOK = Duration.ofSeconds(2);
 
   /** A CIB that does not settle is kept after this time. */
   static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
-  /** Some agents change a node attribute at each monitor. That alone is kept only so often. */
+  /** The least interval of states that differ only in node attributes, which change often. */
   static final Duration ATTRIBUTES_ALONE = Duration.ofMinutes(10);
 
   private final RoleContext context;
@@ -40,16 +40,12 @@ public final class StateKeeper implements AutoCloseable {
   /** For the writer's thread alone. */
   private Optional<Kept> last = Optional.empty();
 
-  /**
-   * @param dc the one that this node had then
-   */
+  /** @param dc the DC that this node had at the time of the change */
   private record Change(Cib cib, Optional<NodeName> dc, long millis, Duration elapsed) {}
 
   private record Kept(Digest essence, Duration elapsed) {}
 
-  /**
-   * @param dc the DC that this node has joined. Without one its CIB may be outdated
-   */
+  /** @param dc supplies the DC that this node has joined; without a DC, the CIB may be stale */
   public StateKeeper(RoleContext context, Supplier<Optional<NodeName>> dc) {
     this.context = context;
     this.dc = dc;
@@ -64,7 +60,7 @@ public final class StateKeeper implements AutoCloseable {
     }
   }
 
-  /** The last state of a node that stops has the stops of its resources. */
+  /** Stores the pending state, so that the last state shows the stops of the resources. */
   @Override
   public void close() {
     timer.ifPresent(EventLoop.Timer::cancel);

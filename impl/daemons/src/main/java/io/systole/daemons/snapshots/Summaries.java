@@ -8,7 +8,7 @@ import io.systole.cib.NodeState;
 import io.systole.cib.values.Values;
 import io.systole.node.snapshots.Snapshot;
 
-/** Reads the facts of a summary that a CIB has. */
+/** Builds the summary of a snapshot from its CIB. */
 final class Summaries {
 
   private Summaries() {}

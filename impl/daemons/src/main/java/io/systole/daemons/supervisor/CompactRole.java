@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Stands in the supervisor's place where all roles share one process: there is nothing to restart,
- * but the node is asked for its state and to stop in the same words.
+ * Replaces the supervisor when all roles share one process. It restarts nothing, but answers the
+ * supervisor's requests for the node's state and for a stop.
  */
 public final class CompactRole implements Role {
 
@@ -29,9 +29,7 @@ public final class CompactRole implements Role {
   private boolean leaving;
 
   /**
-   * Makes the stand-in of a node.
-   *
-   * @param roles that run in this process
+   * @param roles the roles that run in this process
    * @param ended is called when the roles are to be stopped
    */
   public CompactRole(ImmutableList<String> roles, Consumer<Ending> ended) {
@@ -166,7 +164,7 @@ public final class CompactRole implements Role {
 
     @Override
     public void disconnected(IpcException reason) {
-      // It shares our process, so this is the end of both, or it comes back at once.
+      // The controller shares this process, so either both end or the link returns at once.
     }
   }
 }

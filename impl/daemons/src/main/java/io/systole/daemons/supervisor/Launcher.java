@@ -14,10 +14,9 @@ public interface Launcher {
   ImmutableList<String> command(String role, NodeConfiguration configuration);
 
   /**
-   * The image's {@code bin/systoled}, or where there is no image the JVM and the classes that run
-   * now.
+   * Launches the image's {@code bin/systoled}, or else the present JVM with its class path.
    *
-   * @param main the class to run then
+   * @param main the class to run if there is no image
    */
   static Launcher ofThisProgram(Class<?> main) {
     return (role, configuration) ->
@@ -27,7 +26,7 @@ public interface Launcher {
                 role, "--config", configuration.file().toString(), RoleProcess.NO_LOG_FILE));
   }
 
-  /** The command that runs this program with {@code arguments}, as it is installed by then. */
+  /** The command that runs the currently installed program with {@code arguments}. */
   static ImmutableList<String> thisProgram(Class<?> main, ImmutableList<String> arguments) {
     Optional<Path> program =
         Builds.image().map(image -> image.resolve("bin/systoled")).filter(Files::isExecutable);

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Asks the fencer for the lease that allows feeding. The link is not that of the pings, since an
- * answer waits for the engine.
+ * Asks the fencer for the lease that allows feeding the watchdog. It has its own link, separate
+ * from the pings, since an answer waits for the engine.
  */
 final class LeaseLink implements RoleLink.Listener, AutoCloseable {
 

@@ -106,7 +106,7 @@ public final class LinuxHost implements NodeHost {
       try {
         manager.get().send(line);
       } catch (IOException e) {
-        // It restarts us if it misses this for long; the node itself is well.
+        // Only log this: the service manager restarts the supervisor if messages stay away.
         context.log().log(Level.FINE, line + " was not sent", e);
       }
     }

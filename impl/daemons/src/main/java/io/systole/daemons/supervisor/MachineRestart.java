@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.logging.Level;
 
 /**
- * Restarts the machine at once, without ending anything in order. Which file does that is
- * configured and has no default, since a machine may run several nodes of a test. Where it fails,
- * the node's resources and daemons are ended as without it.
+ * Restarts the machine at once, without stopping anything cleanly. The trigger file is configured
+ * and has no default, since a machine may run several nodes of a test. If the restart fails, the
+ * node's resources and daemons are ended instead.
  */
 final class MachineRestart {
 

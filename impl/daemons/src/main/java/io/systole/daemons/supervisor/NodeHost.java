@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * All that a supervisor uses of its machine beside the platform: processes, the watchdog and the
- * service manager. The simulator has its own, and so runs the supervisor itself.
+ * Everything that a supervisor uses of its host besides the platform: processes, the watchdog and
+ * the service manager. The simulator has its own implementation, to run the real supervisor.
  */
 public interface NodeHost {
 
@@ -30,8 +30,8 @@ public interface NodeHost {
   /**
    * The node's watchdog, if it has one. The device is not opened yet.
    *
-   * @param failed receives, on any thread, what the device refused
-   * @throws RoleException if a watchdog is configured that is not there
+   * @param failed receives the reason for a failure of the device, on any thread
+   * @throws RoleException if the configured watchdog is missing
    */
   Optional<Watchdog> watchdog(Consumer<String> failed) throws RoleException;
 
@@ -55,15 +55,15 @@ public interface NodeHost {
 
     boolean isAlive();
 
-    /** The processor time that it has used, if the system reports that. */
+    /** The processor time that the process has used, if the system reports it. */
     default Optional<Duration> processorTime() {
       return Optional.empty();
     }
 
-    /** Whether this supervisor has started it. */
+    /** Whether this supervisor has started the process. */
     boolean isChild();
 
-    /** Reports the end of a child. That of any other process has to be looked for. */
+    /** Reports the end of a child process. Any other process must be polled. */
     void onExit(Consumer<RoleEnd> ended);
 
     /** Asks the process to end. */
@@ -71,22 +71,22 @@ public interface NodeHost {
 
     void kill();
 
-    /** Has the stacks written to the log. A stopped process goes on. May block. */
+    /** Makes the process log its thread stacks, and resumes it if it is stopped. May block. */
     void dumpStacks() throws IOException;
   }
 
   /** A device that resets the node unless it is fed. */
   interface Watchdog {
 
-    /** Whether an earlier supervisor has left the device counting. */
+    /** Whether an earlier supervisor has left the device armed. */
     boolean isInherited();
 
-    /** Opens the device, which feeds it. */
+    /** Opens the device, which arms and feeds it. */
     void arm();
 
     void feed();
 
-    /** Returns when the device counts no more. */
+    /** Returns when the device is disarmed. */
     void disarm();
   }
 }

@@ -4,12 +4,12 @@ import com.google.common.collect.ImmutableList;
 import io.systole.kernel.Step;
 import java.util.Optional;
 
-/** Which way a node goes on from where it stands. */
+/** The supervisor's rules for starting, restarting and stopping a node's roles. */
 final class NodeLifecycle {
 
   private NodeLifecycle() {}
 
-  /** A role has no process any more, or could get none, while it should run. */
+  /** Restarts a role whose process has ended or could not start, or else gives up. */
   static Step<SupervisorState, SupervisorEffect> lost(
       SupervisorState state, SupervisedRole role, boolean soon, SupervisorEffect report) {
     switch (state.phase()) {
@@ -17,7 +17,7 @@ final class NodeLifecycle {
         return Step.to(state.with(role.without(RolePhase.DOWN, state.awake())), report);
       }
       case UP, LEAVING -> {
-        // The rest of this method.
+        // Handled below.
       }
     }
     ImmutableList<Long> restarts =
@@ -48,8 +48,9 @@ final class NodeLifecycle {
   }
 
   /**
-   * Ends all roles. One that fails only after it has answered lets the node join each time, so the
-   * peers would never fence it, but start nothing while they wait for it. Then the node stays away.
+   * Ends all roles. A role that fails only after it has answered lets the node join each time. The
+   * peers would never fence the node, but would start nothing while they wait. So the node stays
+   * away.
    */
   static Step<SupervisorState, SupervisorEffect> giveUp(
       SupervisorState state, boolean answered, String why, SupervisorEffect... reports) {
@@ -65,8 +66,8 @@ final class NodeLifecycle {
   }
 
   /**
-   * Puts off the controller of a node that is back soon after it has given up. If it joined at once
-   * and failed again, it would interrupt the recovery that its fencing has made possible.
+   * Delays the controller of a node that is back soon after it has given up. If the node joined at
+   * once and failed again, it would interrupt the recovery that its fencing has made possible.
    */
   static Step<SupervisorState, SupervisorEffect> returnLater(
       SupervisorState state, SupervisedRole controller, long ago) {
@@ -84,7 +85,7 @@ final class NodeLifecycle {
                     + " s; to join at once, restart it"));
   }
 
-  /** A role can't work as it is configured: it is not started again, and the node is no use. */
+  /** Gives up because a role can't work as it is configured. The role is not started again. */
   static Step<SupervisorState, SupervisorEffect> misconfigured(
       SupervisorState state, SupervisedRole role, String what) {
     return Step.to(
@@ -98,8 +99,8 @@ final class NodeLifecycle {
   }
 
   /**
-   * A killed process has not ended. It does nothing any more, but it keeps its socket and its
-   * locks, so no successor can start.
+   * Handles a killed process that has not ended. The process does nothing any more, but keeps its
+   * socket and its locks, so no successor can start.
    */
   static Step<SupervisorState, SupervisorEffect> unkillable(
       SupervisorState state, SupervisedRole role) {
@@ -115,7 +116,7 @@ final class NodeLifecycle {
     };
   }
 
-  /** Begins to go down, by way of the controller if there is one that answers. */
+  /** Begins to stop the node. If the controller runs, the node first leaves the cluster. */
   static Step<SupervisorState, SupervisorEffect> leave(
       SupervisorState state, Ending why, SupervisorEffect report) {
     if (state.phase() == NodePhase.LEAVING && !(why == Ending.STOP && isRenewing(state))) {
@@ -126,9 +127,9 @@ final class NodeLifecycle {
   }
 
   /**
-   * Begins to replace all roles by those of the installed build. The resources go on meanwhile, and
-   * the executor ends the operations that it runs. They are moved away first where a watchdog would
-   * reset the node while it has no roles.
+   * Begins to replace all roles by the installed build. The resources keep running, and the
+   * executor finishes its running operations. If a watchdog would reset the node while it has no
+   * roles, the resources are moved away first.
    */
   static Step<SupervisorState, SupervisorEffect> renew(
       SupervisorState state, SupervisorEffect report) {
@@ -147,7 +148,7 @@ final class NodeLifecycle {
         new SupervisorEffect.Terminate(role.name(), role.pid()));
   }
 
-  /** Does what is due in the state that a step has led to. */
+  /** Adds the effects that are due in the state after a step. */
   static Step<SupervisorState, SupervisorEffect> proceed(
       Step<SupervisorState, SupervisorEffect> step) {
     SupervisorState state = step.state();
@@ -167,9 +168,7 @@ final class NodeLifecycle {
             .build());
   }
 
-  /**
-   * The first role, then the others. The controller waits for all but the executor and the store.
-   */
+  /** Starts the first role, then the rest. The controller awaits all but executor and store. */
   private static Step<SupervisorState, SupervisorEffect> startNext(SupervisorState before) {
     SupervisorState state = before;
     ImmutableList.Builder<SupervisorEffect> finds = ImmutableList.builder();
@@ -208,7 +207,7 @@ final class NodeLifecycle {
         .orElse(false);
   }
 
-  /** The last role that is not down is asked to stop; then the one before it. */
+  /** Stops the roles in reverse order: asks the last role that is not down to stop. */
   private static Step<SupervisorState, SupervisorEffect> stopNext(SupervisorState before) {
     SupervisorState state = withoutRest(before);
     Optional<SupervisedRole> last =
@@ -243,7 +242,7 @@ final class NodeLifecycle {
     return state.ending().equals(Optional.of(Ending.NEW_BUILD));
   }
 
-  /** Whether there may be operations that are not to be broken off. */
+  /** Whether the role is an executor that may finish its operations before an update. */
   private static boolean finishes(SupervisorState state, SupervisedRole role) {
     return role.name().equals(SupervisorMachine.EXECUTOR)
         && role.phase() == RolePhase.RUNNING

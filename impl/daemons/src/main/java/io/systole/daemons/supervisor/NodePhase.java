@@ -14,7 +14,7 @@ package io.systole.daemons.supervisor;
 public enum NodePhase {
   /** All roles are to run. */
   UP,
-  /** All roles are to run until the cluster has moved away what runs here. */
+  /** All roles keep running until the cluster has moved this node's resources away. */
   LEAVING,
   /** The roles end, one after another, last started first. */
   STOPPING,

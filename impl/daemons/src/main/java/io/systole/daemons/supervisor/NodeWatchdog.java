@@ -6,11 +6,11 @@ import java.util.Optional;
 
 /**
  * The facts that decide whether the node's watchdog is fed; see {@link WatchdogRules}. Times are of
- * the supervisor's clock and not of its waking time: a supervisor that was stopped for a while must
- * not take an old answer for a new one.
+ * the supervisor's clock and include its pauses: a supervisor that was stopped for a while must not
+ * take an old answer for a recent answer.
  *
- * @param timeout after which the device resets a node that does not feed it, in milliseconds; 0 if
- *     the node has no watchdog
+ * @param timeout the milliseconds after which the unfed device resets the node; 0 if the node has
+ *     no watchdog
  * @param quorate whether the view in the controller's last answer is quorate
  * @param starved why the device was not fed at the last tick
  * @param answers when each role last answered
@@ -26,28 +26,28 @@ public record NodeWatchdog(
 
   /** The state of the device. */
   public enum Device {
-    /** It does not count. */
+    /** The device is disarmed. */
     STOPPED,
-    /** An earlier supervisor has left it counting, and this one has not opened it. */
+    /** An earlier supervisor has left the device armed, and this one has not opened it. */
     INHERITED,
-    /** This supervisor has it open. */
+    /** This supervisor has the device open. */
     ARMED
   }
 
   /**
    * The resources of the node.
    *
-   * @param holding whether any may be active
-   * @param asked when the executor was asked for that
+   * @param holding whether any resource may be active
+   * @param asked when the executor was asked about its resources
    * @param settled whether no start can have begun since: the executor is closed, or the cluster
    *     has let the node leave. After a leave, unmanaged resources do not count
    */
   public record Load(boolean holding, long asked, boolean settled) {}
 
   /**
-   * The fencer's permission to feed.
+   * The fencer's permission to feed the watchdog.
    *
-   * @param until its last moment
+   * @param until the last moment at which the lease is valid
    * @param revoked whether the node is being fenced; this is final
    */
   public record Lease(long until, boolean revoked) {}
@@ -71,7 +71,7 @@ public record NodeWatchdog(
     return load.holding();
   }
 
-  /** Whether an answer of that time still counts. */
+  /** Whether an answer given at {@code then} still counts. */
   boolean isRecent(long then, long now) {
     return now - then <= timeout / 2;
   }
@@ -94,17 +94,17 @@ public record NodeWatchdog(
     return new NodeWatchdog(timeout, device, quorate, newLoad, lease, starved, answers);
   }
 
-  /** The resources are not known, so they count as active. */
+  /** A copy in which the resources are unknown, and so count as active. */
   NodeWatchdog inDoubt() {
     return with(new Load(true, load.asked(), false));
   }
 
-  /** No further start can begin. */
+  /** A copy in which no further start can begin. */
   NodeWatchdog settled(boolean holding) {
     return with(new Load(holding, load.asked(), true));
   }
 
-  /** Starts are possible again. */
+  /** A copy in which starts are possible again. */
   NodeWatchdog unsettled() {
     return with(new Load(load.holding(), load.asked(), false));
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 record OwnFencingNotice(boolean panic, String reason) {
 
-  /** The notice comes as an event, at once if there has been a reason for it already. */
+  /** Subscribes to the notice. If the node is fenced already, the event comes at once. */
   static void subscribe(RoleLink controller) {
     controller.request(
         Element.of("subscribe"),

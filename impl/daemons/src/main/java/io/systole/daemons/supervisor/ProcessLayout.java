@@ -10,22 +10,23 @@ import java.util.List;
  * How the roles of a node are divided among processes. The supervisor knows each process by one of
  * its roles.
  *
- * @param roles in the order in which they start
- * @param shared whether the controller's process, the core, runs all roles that need no own process
+ * @param roles the roles, in the order in which they start
+ * @param shared whether the controller's process, the core, runs all roles that need no separate
+ *     process
  */
 public record ProcessLayout(ImmutableList<String> roles, boolean shared) {
   /** The argument of {@code systoled} for the shared process. */
   public static final String CORE = "core";
 
   /**
-   * The membership and the running agents outlive the restart of everything else. Applications must
-   * not exhaust the core.
+   * The roles with their own process. The membership and the running agents must outlive a restart
+   * of the core, and the store's applications must not exhaust the core.
    */
   private static final ImmutableSet<String> ALONE =
       ImmutableSet.of(
           SupervisorMachine.MESSAGING, SupervisorMachine.EXECUTOR, SupervisorMachine.COORDINATION);
 
-  /** The layout of the daemons that an earlier supervisor has left, or else the wanted one. */
+  /** The layout of the daemons that an earlier supervisor has left, or else this layout. */
   public ProcessLayout orAsRunning(NodeConfiguration configuration) {
     List<Long> owners =
         core().stream()

@@ -1,26 +1,26 @@
 package io.systole.daemons.supervisor;
 
-/** Where a role's process stands. */
+/** The phase of a role's process. */
 public enum RolePhase {
-  /** There is none, and none is wanted now. */
+  /** There is no process, and none is wanted now. */
   DOWN(false),
-  /** There may be one that an earlier supervisor started. */
+  /** The supervisor looks for a process that an earlier supervisor may have started. */
   SOUGHT(false),
-  /** It is about to be there. */
+  /** The process is being started. */
   LAUNCHING(false),
-  /** It is there and has not answered yet. */
+  /** The process exists and has not answered yet. */
   STARTING(true),
-  /** It answers. */
+  /** The process answers. */
   RUNNING(true),
-  /** It did not answer in time; it is writing its stacks, and will be killed. */
+  /** The process did not answer in time. It is writing its stacks, and will be killed. */
   STUCK(true),
-  /** It was killed and has not ended yet. */
+  /** The process was killed and has not ended yet. */
   KILLED(true),
-  /** It starts nothing more, and is asked to end when all that it runs has ended. */
+  /** The executor starts nothing more, and is asked to end when its operations have ended. */
   FINISHING(true),
-  /** It was asked to end. */
+  /** The process was asked to end. */
   STOPPING(true),
-  /** It has ended and is started again after a pause. */
+  /** The process has ended, and is started again after a pause. */
   RESTING(false);
 
   private final boolean process;

@@ -16,15 +16,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.logging.Logger;
 
-/**
- * A process that serves a role: a child of this one, or one that an earlier supervisor started and
- * that is no child of ours.
- */
+/** A process that serves a role: a child of this supervisor, or adopted from an earlier one. */
 final class RoleProcess implements NodeHost.Supervised {
 
   private static final String DUMP = "kill -QUIT $1; kill -CONT $1";
 
-  /** A role that ends so would end so again. */
+  /** The exit statuses after which a restart would fail in the same way. */
   private static final ImmutableSet<Integer> STAY_ENDED =
       ImmutableSet.of(Exit.USAGE.status(), Exit.CONFIGURATION.status(), Exit.FENCED.status());
 
@@ -72,8 +69,8 @@ final class RoleProcess implements NodeHost.Supervised {
       throws IOException {
     ImmutableList.Builder<String> line = ImmutableList.builder();
     if (Files.isExecutable(SETSID)) {
-      // A session of its own: an interrupt from the terminal is for the supervisor alone, which
-      // then stops the roles in order. The program keeps the id that setsid had.
+      // Use a new session, so that an interrupt from the terminal reaches only the supervisor,
+      // which then stops the roles in order. The program keeps the process id of setsid.
       line.add(SETSID.toString());
     }
     Process process =
@@ -97,13 +94,13 @@ final class RoleProcess implements NodeHost.Supervised {
     return handle.pid();
   }
 
-  /** Whether the process has not ended. A zombie has, although its parent does not know it yet. */
+  /** Whether the process is alive. A zombie counts as ended. */
   @Override
   public boolean isAlive() {
     return handle.isAlive() && stat().filter(ProcessStatus::dead).isEmpty();
   }
 
-  /** The JDK's own query also reads the command line, which can wait for the process's memory. */
+  /** Reads /proc directly. The JDK's query also reads the command line, which can block. */
   @Override
   public Optional<Duration> processorTime() {
     return stat().map(ProcessStatus::processorTime);
@@ -126,7 +123,7 @@ final class RoleProcess implements NodeHost.Supervised {
     }
   }
 
-  /** Whether the JVM has ended by a fault of its own, which a class archive can cause. */
+  /** Whether the JVM itself has crashed, which a class archive can cause. */
   boolean hasCrashed() {
     return child
         .filter(process -> !process.isAlive() && CRASHES.contains(process.exitValue()))
@@ -138,7 +135,7 @@ final class RoleProcess implements NodeHost.Supervised {
     return child.isPresent();
   }
 
-  /** Asks the process to end. The handle takes care that no other is meant that has its id now. */
+  /** Asks the process to end. The handle guards against a reused process id. */
   @Override
   public void terminate() {
     boolean _ = handle.destroy();
@@ -149,11 +146,11 @@ final class RoleProcess implements NodeHost.Supervised {
     boolean _ = handle.destroyForcibly();
   }
 
-  /** A JVM writes the stacks of its threads at this signal; a stopped one when it goes on. */
+  /** Sends SIGQUIT, at which a JVM writes its stacks, and SIGCONT in case it is stopped. */
   @Override
   public void dumpStacks() throws IOException {
     if (isAlive()) {
-      // The JDK has no such signal, and to load a library for it would take longer than this.
+      // The JDK cannot send these signals, and a shell is faster than loading a library.
       Process kill = new ProcessBuilder("/bin/sh", "-c", DUMP, "sh", Long.toString(pid())).start();
       int _ = status(kill);
     }
@@ -163,7 +160,7 @@ final class RoleProcess implements NodeHost.Supervised {
     try {
       return ProcessStatus.of(pid());
     } catch (IOException e) {
-      // This system has no such file, and reports the state in another way.
+      // This system has no such /proc file, so the callers rely on the process handle.
       return Optional.empty();
     }
   }

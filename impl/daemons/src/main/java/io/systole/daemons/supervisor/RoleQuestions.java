@@ -9,13 +9,13 @@ import java.util.function.LongSupplier;
 /**
  * The periodic requests of a supervisor to its roles.
  *
- * @param told takes an event and its name
+ * @param told receives each answer as an event, with a name
  * @param now the supervisor's clock, in milliseconds
- * @param condition whether to ask also for what decides whether a watchdog is fed
+ * @param condition whether to ask also for quorum and resources, which the watchdog needs
  */
 record RoleQuestions(Told told, LongSupplier now, boolean condition) {
 
-  /** Takes what a role has answered. */
+  /** Receives a role's answer as an event. */
   @FunctionalInterface
   interface Told {
     void step(SupervisorEvent event, String what);
@@ -64,7 +64,7 @@ record RoleQuestions(Told told, LongSupplier now, boolean condition) {
     return !state.attribute("active", "").equals("0") || state.has("forgotten");
   }
 
-  /** Passes an answer on. Silence is what counts otherwise, and the machine counts it. */
+  /** Passes an answer on, and ignores a failure: the machine notices the silence. */
   private record Answer(Consumer<Element> passed) implements RoleLink.ReplyHandler {
 
     @Override

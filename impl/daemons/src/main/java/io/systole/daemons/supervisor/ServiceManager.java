@@ -22,10 +22,10 @@ import java.util.Optional;
  */
 final class ServiceManager {
 
-  /** All roles run. */
+  /** The notification that all roles run. */
   static final String READY = "READY=1";
 
-  /** The supervisor's loop turns. */
+  /** The notification that the supervisor's loop is alive. */
   static final String ALIVE = "WATCHDOG=1";
 
   static final String STOPPING = "STOPPING=1";
@@ -59,15 +59,15 @@ final class ServiceManager {
     this.close = LIBC.function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
   }
 
-  /** Whether a process's environment names one. */
+  /** Whether a process's environment names a service manager. */
   static boolean isNamedIn(Map<String, String> environment) {
     return !environment.getOrDefault(VARIABLE, "").isEmpty();
   }
 
   /**
-   * The one that a process's environment names, if there is one.
+   * The service manager that a process's environment names, if any.
    *
-   * @throws IOException if it names a socket that can't be
+   * @throws IOException if the name of its socket is invalid
    */
   static Optional<ServiceManager> of(Map<String, String> environment) throws IOException {
     String name = environment.getOrDefault(VARIABLE, "");
@@ -80,7 +80,7 @@ final class ServiceManager {
           VARIABLE + " is '" + name + "', which is no path of a socket; let systemd set it");
     }
     if (path[0] == '@') {
-      // The abstract namespace is written so, and meant by a zero.
+      // A leading '@' stands for the abstract namespace, whose addresses begin with a zero byte.
       path[0] = 0;
     }
     return Optional.of(new ServiceManager(path));
@@ -89,7 +89,7 @@ final class ServiceManager {
   /**
    * Sends a status report.
    *
-   * @throws IOException if it does not listen
+   * @throws IOException if the service manager does not listen
    */
   void send(String word) throws IOException {
     try (Arena arena = Arena.ofConfined()) {

@@ -11,17 +11,17 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Finds a store's process that neither answers nor computes. One replica of two may go on alone
- * only when the other's process has ended, so that cannot wait for {@code ping-timeout}. A process
- * that is merely busy keeps that whole time. For the event loop.
+ * Detects a store's process that neither answers nor computes. One replica of two may go on alone
+ * only when the other's process has ended, so the kill cannot wait for {@code ping-timeout}. A
+ * process that is merely busy gets the whole timeout. Only the event loop may use this.
  */
 final class StandstillWatch implements RoleLink.ReplyHandler {
   static final Duration INTERVAL = Duration.ofMillis(500);
 
-  /** Counted in looks, so that a pause of the supervisor is not blamed on the store. */
+  /** The idle checks that mean a standstill. Not a time, so a supervisor's pause is ignored. */
   private static final int MAX_STILL_LOOKS = 3;
 
-  /** The background threads of a blocked process may use this much. */
+  /** The processor time that the background threads of a blocked process may use. */
   private static final Duration NOISE = Duration.ofMillis(10);
 
   private final Supplier<Optional<Duration>> processorTime;
@@ -36,7 +36,7 @@ final class StandstillWatch implements RoleLink.ReplyHandler {
     this.ping = ping;
   }
 
-  /** Watches a process, while it is a replica of two, until the result is cancelled. */
+  /** Watches a process while it is one of two replicas, until the returned timer is cancelled. */
   static EventLoop.Timer start(
       RoleContext context, NodeHost.Supervised process, RoleLink link, Runnable stoodStill) {
 
@@ -52,7 +52,7 @@ final class StandstillWatch implements RoleLink.ReplyHandler {
     return context.loop().every(INTERVAL, "standstill", look);
   }
 
-  /** To be asked once per {@link #INTERVAL}. */
+  /** Whether the process stands still. Call this once per {@link #INTERVAL}. */
   boolean standsStill() {
     if (!awaited) {
       awaited = true;

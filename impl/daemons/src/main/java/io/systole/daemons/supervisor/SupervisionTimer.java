@@ -4,7 +4,7 @@ import io.systole.daemons.runtime.EventLoop;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The timer of a supervisor's next look at its roles. For the event loop alone. */
+/** The timer of a supervisor's next check of its roles. Only the event loop may use this. */
 final class SupervisionTimer {
 
   private final EventLoop loop;
@@ -18,8 +18,8 @@ final class SupervisionTimer {
   }
 
   /**
-   * Has the next look come in {@code millis}. One that comes within a tick is put off only by a
-   * longer time, so that a flow of events does not keep it away.
+   * Schedules the next check in {@code millis}. A check that is due within a tick is replaced only
+   * by a longer delay, so that a stream of events cannot postpone it forever.
    */
   void plan(long millis, long tick) {
     if (urgent && millis <= tick) {

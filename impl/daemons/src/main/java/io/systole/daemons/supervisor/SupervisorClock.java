@@ -6,14 +6,14 @@ import io.systole.kernel.Step;
 /** The supervisor's reactions to the passing of time. */
 final class SupervisorClock {
 
-  /** How often in a row a process that stands still is killed before its time. */
+  /** How often in a row a process that stands still is killed before its ping timeout. */
   static final int MAX_EARLY_KILLS = 5;
 
   private SupervisorClock() {}
 
   /**
-   * For how many milliseconds time alone changes nothing. That is more than a tick only while all
-   * roles have answered and none is due to be asked.
+   * The milliseconds until the next check is needed. That is more than a tick only while all roles
+   * have answered and no ping is due.
    */
   static long untilNextLook(SupervisorState state) {
     SupervisorLimits limits = state.limits();
@@ -71,8 +71,8 @@ final class SupervisorClock {
   }
 
   /**
-   * Kills at once, since the peer waits. A role that keeps failing has its whole {@code
-   * ping-timeout}, so that short hangs cannot add up to a node that gives up.
+   * Kills a process that stands still at once, since the peer waits. A role that keeps failing gets
+   * its whole {@code ping-timeout}, so that short hangs cannot make the node give up.
    */
   static Step<SupervisorState, SupervisorEffect> stoodStill(
       SupervisorState state, SupervisedRole role, long pid) {
@@ -94,7 +94,7 @@ final class SupervisorClock {
         new SupervisorEffect.Kill(role.name(), pid));
   }
 
-  /** The time in which a role was not asked does not count against it. */
+  /** Checks a running role. The ping timeout counts only from when the ping was due. */
   private static Step<SupervisorState, SupervisorEffect> running(
       SupervisorState state, SupervisedRole role) {
     long due = role.heard() + state.limits().peace();
@@ -104,7 +104,7 @@ final class SupervisorClock {
     return isOver(state, due, 0) ? ping(state, role) : Step.to(state);
   }
 
-  /** A role may serve its node before it answers the supervisor. So each hang may follow a join. */
+  /** Handles a silent role. Gives up after repeated hangs, since the node may join each time. */
   private static Step<SupervisorState, SupervisorEffect> silent(
       SupervisorState state, SupervisedRole role) {
     SupervisedRole failing = role.forgiven();

@@ -10,15 +10,15 @@ public sealed interface SupervisorEffect {
   record Launch(String role) implements SupervisorEffect {}
 
   /**
-   * Ask the role's event loop whether it turns. Where the node has a watchdog, the controller and
-   * the executor are also asked for what ends as {@code QuorumTold} and {@code HoldingTold}.
+   * Ping the role's event loop. If the node has a watchdog, also query the controller and the
+   * executor; their answers become {@code QuorumTold} and {@code HoldingTold}.
    */
   record Ping(String role) implements SupervisorEffect {}
 
   /** Have the process write the stacks of its threads to its log, even if it is stopped. */
   record DumpStacks(String role, long pid) implements SupervisorEffect {}
 
-  /** Ask the executor to end what it runs, and nothing more; ends in {@code Finished}. */
+  /** Ask the executor to finish its running operations; ends in {@code Finished}. */
   record Finish(String role, long pid) implements SupervisorEffect {}
 
   /**
@@ -33,7 +33,7 @@ public sealed interface SupervisorEffect {
   /** End the process. */
   record Kill(String role, long pid) implements SupervisorEffect {}
 
-  /** Ask the controller to have all that runs here moved away; ends in {@code LeaveEnded}. */
+  /** Ask the controller to have this node's resources moved away; ends in {@code LeaveEnded}. */
   record AskLeave() implements SupervisorEffect {}
 
   /** Store that the node has given up; the next supervisor may get {@code GaveUpBefore}. */
@@ -42,18 +42,18 @@ public sealed interface SupervisorEffect {
   /** Restart the machine without waiting for anything. */
   record RestartMachine() implements SupervisorEffect {}
 
-  /** Open the watchdog's device, which counts from then on; may end in {@code WatchdogFailed}. */
+  /** Open the watchdog's device, which arms it; may end in {@code WatchdogFailed}. */
   record ArmWatchdog(long timeoutMillis) implements SupervisorEffect {}
 
-  /** Have the watchdog count from the beginning. */
+  /** Restart the watchdog's countdown. */
   record FeedWatchdog() implements SupervisorEffect {}
 
-  /** Have the watchdog count no more. */
+  /** Stop the watchdog's countdown. */
   record DisarmWatchdog() implements SupervisorEffect {}
 
   /** Log a message for the administrator. */
   record Report(boolean alarming, String text) implements SupervisorEffect {}
 
-  /** All processes have ended, and so does the supervisor. */
+  /** End the supervisor, since all processes have ended. */
   record End(Ending ending) implements SupervisorEffect {}
 }

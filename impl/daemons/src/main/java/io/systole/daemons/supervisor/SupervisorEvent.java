@@ -3,7 +3,7 @@ package io.systole.daemons.supervisor;
 /** The inputs of a supervisor. */
 public sealed interface SupervisorEvent {
 
-  /** When it happened, in milliseconds of a clock that never goes back. */
+  /** When the event happened, in milliseconds of a clock that never goes back. */
   long now();
 
   /** The supervisor's process has begun. */
@@ -12,14 +12,14 @@ public sealed interface SupervisorEvent {
   /**
    * An earlier supervisor has given up on a failing role, and has not stayed away afterwards.
    *
-   * @param ago in milliseconds; negative if the time of day was set back
+   * @param ago the milliseconds since then; negative if the time of day was set back
    */
   record GaveUpBefore(long ago, long now) implements SupervisorEvent {}
 
   /** A process that an earlier supervisor started still serves the role. */
   record Found(String role, long pid, long now) implements SupervisorEvent {}
 
-  /** Nobody serves the role. */
+  /** No running process of the role was found. */
   record Missed(String role, long now) implements SupervisorEvent {}
 
   /** A process of the role was started. */
@@ -45,14 +45,14 @@ public sealed interface SupervisorEvent {
   /**
    * The administrator wants the node to stop.
    *
-   * @param leaveFirst whether the cluster is asked first to move away what runs here
+   * @param leaveFirst whether the cluster is asked first to move this node's resources away
    */
   record StopAsked(boolean leaveFirst, long now) implements SupervisorEvent {}
 
   /**
-   * The controller has answered, or will not.
+   * The request to leave has been answered, or has failed.
    *
-   * @param left whether nothing runs here any more
+   * @param left whether no resource runs on this node any more
    */
   record LeaveEnded(boolean left, String reason, long now) implements SupervisorEvent {}
 
@@ -89,7 +89,7 @@ public sealed interface SupervisorEvent {
   /** The fencer has granted or revoked the lease that allows feeding. */
   record LeaseTold(NodeWatchdog.Lease lease, long now) implements SupervisorEvent {}
 
-  /** An earlier supervisor has left the watchdog counting. */
+  /** An earlier supervisor has left the watchdog armed. */
   record WatchdogInherited(long now) implements SupervisorEvent {}
 
   /** The watchdog's device could not be opened, set or fed. */

@@ -42,7 +42,7 @@ public final class SupervisorInvariants {
     };
   }
 
-  /** When one has been asked to stop, those that were started after it have ended. */
+  /** When a role has been asked to stop, all roles that were started after it have ended. */
   private static boolean stopsInOrder(SupervisorState state) {
     if (state.phase() != NodePhase.STOPPING) {
       return true;

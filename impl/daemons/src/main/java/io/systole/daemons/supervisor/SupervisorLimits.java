@@ -4,16 +4,16 @@ import io.systole.node.config.NodeConfiguration.Supervision;
 import java.util.Optional;
 
 /**
- * How patient a supervisor is, in milliseconds.
+ * The timeouts and limits of a supervisor. Times are in milliseconds.
  *
- * @param pingInterval from one ping to the next
- * @param pingTimeout after which a role that did not answer is stuck
- * @param startTimeout until a role that was started must answer
- * @param stopTimeout until a role that was asked to stop is killed
- * @param leaveTimeout until a node that leaves stops without its cluster's consent
- * @param restartsPerMinute more of them, and the node gives up
- * @param watchdogTimeout after which the watchdog resets the node; 0 if there is none
- * @param stayAway for how long a supervisor that has given up on a failing role puts off its end
+ * @param pingInterval the time between two pings
+ * @param pingTimeout the time without an answer after which a role counts as stuck
+ * @param startTimeout the time in which a started role must answer
+ * @param stopTimeout the time after which a role that was asked to stop is killed
+ * @param leaveTimeout the time after which a leaving node stops without its cluster's consent
+ * @param restartsPerMinute the most restarts in a minute; with more, the node gives up
+ * @param watchdogTimeout the time after which the watchdog resets the node; 0 if there is none
+ * @param stayAway how long a supervisor that has given up on a failing role delays its end
  */
 public record SupervisorLimits(
     long pingInterval,
@@ -28,13 +28,13 @@ public record SupervisorLimits(
   /** How long a stuck process may take to write its stacks. */
   static final long DUMP = 2_000;
 
-  /** How long a killed process may take to end. One that waits for a disk ends only after that. */
+  /** How long a killed process may take to end. A wait for a disk can delay its end. */
   static final long KILL = 30_000;
 
-  /** A role that ran for as long has not failed again, but anew; and the span of restarts. */
+  /** The window for counting restarts, and the uptime after which failures are forgotten. */
   static final long MINUTE = 60_000;
 
-  /** The rest before the second start in a row; it doubles from then on. */
+  /** The pause before a restart after the second failure in a row; it doubles from then on. */
   static final long FIRST_REST = 100;
 
   static final long LONGEST_REST = 5_000;
@@ -47,13 +47,13 @@ public record SupervisorLimits(
    */
   static final long LONGEST_CALM = 10_000;
 
-  /** The rests keep a role that cannot start below the restarts per minute for ever. */
+  /** The most failures in a row. The pauses would keep a role below the limit per minute. */
   static final int FAILURES_IN_A_ROW = 20;
 
-  /** Long enough for the peers to fence the node. */
+  /** How long a node that has given up stays away: long enough for the peers to fence it. */
   static final long STAY_AWAY = 120_000;
 
-  /** From giving up until the peers have fenced the node, and have had the time to recover. */
+  /** How long after giving up a node may rejoin, so that the peers can fence and recover. */
   static final long RETURN_AFTER = 240_000;
 
   /**
@@ -62,7 +62,7 @@ public record SupervisorLimits(
    * @param restarted whether a service manager starts another supervisor when this one fails
    */
   public static SupervisorLimits of(Supervision configured, boolean restarted) {
-    // The end of the supervisor leaves a watchdog to reset the node.
+    // With a watchdog, the supervisor does not return: its end leads to a reset of the node.
     boolean wouldReturn = restarted && configured.watchdog().isEmpty();
     return new SupervisorLimits(
         configured.pingInterval().toMillis(),
@@ -75,15 +75,12 @@ public record SupervisorLimits(
         wouldReturn ? STAY_AWAY : 0);
   }
 
-  /**
-   * From one look at the roles to the next, unless all is calm. Rests and limits end at such a
-   * look.
-   */
+  /** The interval between checks of the roles, unless all is calm. Timeouts end at a check. */
   long tick() {
     return Math.min(pingInterval, LONGEST_TICK);
   }
 
-  /** For how long after its answer a role is not asked again. */
+  /** How long after its answer a role is not pinged again. */
   long peace() {
     return watchdogTimeout == 0 ? pingInterval - tick() : 0;
   }
@@ -102,7 +99,7 @@ public record SupervisorLimits(
         : Optional.empty();
   }
 
-  /** How long a role rests after so many failures in a row. */
+  /** The pause before a role's restart, after this many failures in a row. */
   static long rest(int failures) {
     if (failures <= 1) {
       return 0;

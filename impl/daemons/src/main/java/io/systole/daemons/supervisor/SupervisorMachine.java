@@ -8,18 +8,19 @@ import java.util.function.BiFunction;
 /**
  * Decides which of a node's processes are started, killed and stopped, and when.
  *
- * <p>The first role is started first, since the others talk by way of it; once it answers they are
- * started beside each other, and the controller when all but the executor answer. A process that an
- * earlier supervisor left running is adopted. One that ends is started again at once, and after
- * pauses if it ends again soon. One that does not answer is killed first. When roles fail too
- * often, when one can't work as it is configured, or when their program was replaced, all of them
- * end: a node with half of its roles, or with roles of two builds, is worse than one that its peers
- * see as lost. {@link NodeLifecycle#renew} defines what becomes of the resources while the roles
- * are replaced.
+ * <p>The first role starts first, since the others communicate through it. Once it answers, the
+ * others start in parallel. The controller starts when all but the executor and the store answer. A
+ * process that an earlier supervisor left running is adopted. A process that ends is restarted at
+ * once, and after pauses if it ends again soon. A process that does not answer is killed first.
  *
- * <p>A node that the cluster counts as fenced ends at once: its roles are killed without being
- * asked first, and whoever carries out {@link SupervisorEffect.End} with {@link Ending#FENCED} ends
- * the resources. {@link WatchdogRules} decides when the node's watchdog is fed.
+ * <p>All roles end when roles fail too often, when a role can't work as it is configured, or when
+ * the program was replaced: a node with half of its roles, or with roles of two builds, is worse
+ * than a lost node. {@link NodeLifecycle#renew} defines what happens to the resources while the
+ * roles are replaced.
+ *
+ * <p>A node that the cluster counts as fenced ends at once. Its roles are killed, and the shell
+ * that carries out {@link SupervisorEffect.End} with {@link Ending#FENCED} ends the resources.
+ * {@link WatchdogRules} decides when the node's watchdog is fed.
  *
  * <p>Specified in {@code spec/supervisor}.
  */
@@ -83,7 +84,7 @@ public final class SupervisorMachine
     return leaveFailed ? step : NodeLifecycle.proceed(step);
   }
 
-  /** The supervisor's waking time goes on by what it can have been awake for. */
+  /** Advances the clock. The waking time grows by a capped amount, so pauses do not count. */
   private static SupervisorState at(SupervisorState state, long now) {
     if (state.clock() == 0) {
       return state.withTime(now, state.awake());
@@ -201,7 +202,7 @@ public final class SupervisorMachine
     };
   }
 
-  /** A role has ended whose program is not there any more: its successor would be another. */
+  /** Handles the end of a role when another build is installed: all roles are replaced. */
   private static Step<SupervisorState, SupervisorEffect> replaced(
       SupervisorState state, SupervisedRole role, String what) {
     SupervisorState without = state.with(role.without(RolePhase.DOWN, state.awake()));
@@ -213,7 +214,7 @@ public final class SupervisorMachine
                 + " is installed now, so it is not started beside roles of build "
                 + state.build()
                 + ": all roles are restarted in order");
-    // The cluster can't move resources off a node that lacks a role for good.
+    // Stop without leaving: the cluster can't move resources off a node that lacks a role.
     return state.phase() == NodePhase.LEAVING || role.name().equals(EXECUTOR)
         ? Step.to(
             without.ending(NodePhase.STOPPING, state.ending().orElse(Ending.NEW_BUILD), 0), alarm)

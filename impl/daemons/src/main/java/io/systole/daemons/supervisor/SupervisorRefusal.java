@@ -8,8 +8,8 @@ public enum SupervisorRefusal implements Refusal {
   ENDED,
   /** There is no such role. */
   UNKNOWN_ROLE,
-  /** The event is not of the process that is watched. */
+  /** The event is about another process than the watched process. */
   OTHER_PROCESS,
-  /** The role or the node is not in a phase in which this means something. */
+  /** The event has no meaning in the present phase of the role or the node. */
   OUT_OF_PHASE
 }

@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out what {@link SupervisorMachine} decides, on a {@link NodeHost}. */
+/** The shell of {@link SupervisorMachine}: carries out its effects on a {@link NodeHost}. */
 public final class SupervisorRole implements Role {
 
   public static final String NAME = "supervisor";
@@ -49,7 +49,7 @@ public final class SupervisorRole implements Role {
       Runner<SupervisorState, SupervisorEvent, SupervisorEffect> runner,
       SupervisionTimer looks) {}
 
-  /** Whoever runs a supervisor. */
+  /** The caller that runs a supervisor, and is notified of its progress. */
   public interface Owner {
 
     /** All roles run, for the first time. */
@@ -123,7 +123,7 @@ public final class SupervisorRole implements Role {
     }
   }
 
-  /** The processes stay: whoever wants them stopped asks before, and the next supervisor adopts. */
+  /** Leaves the processes running for the next supervisor. {@code askStop} stops them. */
   @Override
   public void stop() {
     links.values().forEach(RoleLink::close);
@@ -176,8 +176,8 @@ public final class SupervisorRole implements Role {
   }
 
   /**
-   * Plans the next check. It comes at the next tick while a process has no link, because nothing
-   * would report its end.
+   * Schedules the next check. While a process has no link, the check comes at the next tick,
+   * because nothing would report the end of that process.
    */
   private void planLook() {
     long tick = state().limits().tick();
@@ -347,7 +347,7 @@ public final class SupervisorRole implements Role {
     owner.ended(ending);
   }
 
-  /** Without a service manager, only an administrator starts the node again. */
+  /** The give-up mark; empty without a service manager, as nothing restarts the node then. */
   private Optional<GiveUpMark> mark() {
     return host().hasServiceManager() ? Optional.of(new GiveUpMark(context())) : Optional.empty();
   }
@@ -390,7 +390,7 @@ public final class SupervisorRole implements Role {
     return here;
   }
 
-  /** Asks as soon as there is somebody to ask. */
+  /** Pings a role as soon as it is connected, and handles its events. */
   private final class Link implements RoleLink.Listener {
 
     private final String role;

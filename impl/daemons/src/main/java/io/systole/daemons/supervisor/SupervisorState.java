@@ -9,18 +9,18 @@ import java.util.Optional;
 /**
  * The state of a supervisor.
  *
- * @param limits as configured
+ * @param limits the configured timeouts and limits
  * @param build the build that the supervisor itself runs
  * @param installed the build that would be started now, as last seen
- * @param roles in the order in which they are started
+ * @param roles the roles, in the order in which they are started
  * @param restarts when roles were started again, in the last minute
  * @param clock the time of the last event
- * @param awake how long the supervisor has been awake, in milliseconds: a supervisor that was
- *     stopped for a while did not listen, and does not hold the silence against its roles
+ * @param awake how long the supervisor has been running, in milliseconds, without its pauses: a
+ *     supervisor that was stopped for a while does not blame its roles for the silence
  * @param ending why the node stops, if it does
- * @param stopAt when a leaving node stops anyway, or one that has given up ends at the earliest
- * @param leaveAsked whether the controller has been asked and has not answered yet
- * @param watchdog of the node, and what decides whether it is fed
+ * @param stopAt when a leaving node stops anyway, or the earliest end of a node that has given up
+ * @param leaveAsked whether the controller has been asked to leave and has not answered yet
+ * @param watchdog the node's watchdog, and the facts that decide whether it is fed
  */
 @RecordBuilder
 @RecordBuilder.Options(buildMethodName = "state") // a component has the name "build"
@@ -39,7 +39,7 @@ public record SupervisorState(
     NodeWatchdog watchdog)
     implements SupervisorStateBuilder.With {
 
-  /** Before the beginning. */
+  /** The state before the supervisor has started any role. */
   public static SupervisorState initial(
       SupervisorLimits limits, String build, Iterable<String> roleNames) {
     ImmutableList.Builder<SupervisedRole> roles = ImmutableList.builder();
@@ -74,7 +74,7 @@ public record SupervisorState(
     return withClock(newClock).withAwake(newAwake);
   }
 
-  /** On the way down, for {@code why}. */
+  /** A copy in which the node is stopping for the given reason. */
   SupervisorState ending(NodePhase newPhase, Ending why, long newStopAt) {
     return new SupervisorState(
         limits,
@@ -95,7 +95,7 @@ public record SupervisorState(
     return withWatchdog(newWatchdog);
   }
 
-  /** Up again after a stop. */
+  /** A copy in which the node is up again after a stop of its roles. */
   SupervisorState again() {
     return new SupervisorState(
         limits,

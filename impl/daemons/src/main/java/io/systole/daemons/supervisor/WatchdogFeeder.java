@@ -18,14 +18,14 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The thread that uses the node's watchdog, in the order of the orders: a device that blocks must
- * not block the supervisor.
+ * Operates the node's watchdog on a separate thread, in the order of the calls, so that a blocking
+ * device does not block the supervisor.
  */
 final class WatchdogFeeder implements NodeHost.Watchdog {
 
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** The file in the run folder that exists while the device counts. */
+  /** The file in the run folder that exists while the device is armed. */
   private static final String MARK = "watchdog-armed";
 
   private final Watchdog watchdog;
@@ -45,11 +45,11 @@ final class WatchdogFeeder implements NodeHost.Watchdog {
   }
 
   /**
-   * The feeder of the node's watchdog, if it has one. To open the device would start it, so this
-   * only looks whether it is there.
+   * The feeder of the node's watchdog, if it has one. Opening the device would arm it, so this only
+   * checks that the device exists.
    *
-   * @param failed receives, on the watchdog's thread, what the device refused
-   * @throws RoleException if a watchdog is configured that is not there
+   * @param failed receives the reason for a failure of the device, on the watchdog's thread
+   * @throws RoleException if the configured watchdog is missing
    */
   static Optional<WatchdogFeeder> of(RoleContext context, Consumer<String> failed)
       throws RoleException {
@@ -89,7 +89,7 @@ final class WatchdogFeeder implements NodeHost.Watchdog {
         }));
   }
 
-  /** An order that has waited for too long is dropped: the peers' wait does not allow for it. */
+  /** Drops a feed that was queued for too long: the peers' wait does not allow for the delay. */
   @Override
   public void feed() {
     long ordered = nanos.getAsLong();
@@ -103,8 +103,8 @@ final class WatchdogFeeder implements NodeHost.Watchdog {
   }
 
   /**
-   * Returns when the device is disarmed, since the process may end after that. A pipe in its place
-   * that nobody reads may keep the thread for good.
+   * Waits until the device is disarmed, since the process may end next. The wait is limited: a pipe
+   * that stands in for the device and has no reader would block forever.
    */
   @Override
   public void disarm() {

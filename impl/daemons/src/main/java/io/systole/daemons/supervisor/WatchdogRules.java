@@ -76,7 +76,7 @@ final class WatchdogRules {
         : state;
   }
 
-  /** The device can't be used: its node would be trusted to end, and would not. */
+  /** Ends the node if the device fails: peers would rely on a reset that never comes. */
   static Step<SupervisorState, SupervisorEffect> failed(
       SupervisorState state, SupervisorEvent.WatchdogFailed failed) {
     SupervisorState without = state.with(state.watchdog().with(Device.STOPPED));
@@ -143,7 +143,7 @@ final class WatchdogRules {
             .isPresent();
   }
 
-  /** An executor that is closed, or that has not begun, starts nothing. */
+  /** Whether the executor's report is overdue. A closed or unstarted executor starts nothing. */
   private static boolean executorIsSilent(SupervisorState state) {
     NodeWatchdog watchdog = state.watchdog();
     return !watchdog.load().settled()
@@ -160,7 +160,7 @@ final class WatchdogRules {
 
   /**
    * Whether the role is an executor whose last answer can spare the node a reset. The wait ends
-   * when it counts as silent. Spec: {@code SupervisorNode!AwaitsClosing}.
+   * when the executor counts as silent. Spec: {@code SupervisorNode!AwaitsClosing}.
    */
   static boolean awaitsClosing(SupervisorState state, SupervisedRole role) {
     NodeWatchdog watchdog = state.watchdog();
@@ -170,7 +170,7 @@ final class WatchdogRules {
         && !watchdog.holding();
   }
 
-  /** Waits for the controller's end: it would report refused orders, or open the executor again. */
+  /** Closes the executor once the controller is down, which would report refusals or reopen it. */
   static ImmutableList<SupervisorEffect> close(SupervisorState state) {
     return state.role(SupervisorMachine.CONTROLLER).stream()
             .allMatch(role -> role.phase() == RolePhase.DOWN)
@@ -186,14 +186,14 @@ final class WatchdogRules {
     return lost && isUnsettled(state.watchdog()) ? state.with(state.watchdog().inDoubt()) : state;
   }
 
-  /** Whether the device counts, and the executor's answer decides on its stop. */
+  /** Whether the device is armed, and disarming it depends on the executor's last answer. */
   private static boolean isUnsettled(NodeWatchdog watchdog) {
     return watchdog.device() != Device.STOPPED
         && !watchdog.load().settled()
         && !watchdog.lease().revoked();
   }
 
-  /** All processes have ended, and so does the supervisor. Spec: {@code WatchdogNode!Stopped}. */
+  /** Ends the supervisor after all its processes. Spec: {@code WatchdogNode!Stopped}. */
   static Step<SupervisorState, SupervisorEffect> end(SupervisorState state, Ending why) {
     SupervisorState ended = state.withPhase(NodePhase.ENDED);
     NodeWatchdog watchdog = state.watchdog();

@@ -1,4 +1,4 @@
-/** Starts, watches and stops a node's roles, each a process of its own. */
+/** Starts, watches and stops the processes that run a node's roles. */
 @NullMarked
 package io.systole.daemons.supervisor;
 
