@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.CommandResult.Ending;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.SortedCollections;
+import io.systole.kernel.Task;
 import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +51,7 @@ final class InitScripts {
     return AgentName.isSafe(name) && Files.isRegularFile(folder.resolve(name));
   }
 
-  /** The names of all that can be run. */
+  /** The names of all executable init scripts. */
   ImmutableSortedSet<String> installed() {
     ImmutableSortedSet.Builder<String> names = ImmutableSortedSet.naturalOrder();
     try (DirectoryStream<Path> scripts = Files.newDirectoryStream(folder)) {
@@ -61,7 +62,7 @@ final class InitScripts {
         }
       }
     } catch (IOException | DirectoryIteratorException e) {
-      // Many nodes have no such folder, and so no scripts.
+      // Many nodes have no folder of init scripts.
     }
     return names.build();
   }
@@ -91,7 +92,7 @@ final class InitScripts {
               OcfExitCode.INSUFFICIENT_PRIVILEGES,
               script + " may not be executed; give it mode 755"));
     }
-    String action = call.action().equals("monitor") ? "status" : call.action();
+    String action = call.task() == Task.MONITOR ? "status" : call.action();
     CommandRun run =
         commands.start(
             new Command(
@@ -156,11 +157,11 @@ final class InitScripts {
     };
   }
 
-  /** All other actions have the first codes of OCF, which took them from here. */
+  /** Maps the exit code of any action but {@code status}. LSB and OCF share the codes 0 to 7. */
   private static AgentResult changed(CommandResult command, String action) {
     int code = command.exitCode();
     if (code == OcfExitCode.OK.code()
-        || (action.equals("stop") && code == OcfExitCode.NOT_RUNNING.code())) {
+        || (Task.of(action) == Task.STOP && code == OcfExitCode.NOT_RUNNING.code())) {
       return with(command, OcfExitCode.OK, "");
     }
     OcfExitCode meaning =

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.systemd.Systemd;
 import io.systole.agents.systemd.SystemdException;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -25,15 +26,15 @@ final class SystemdUnits {
   private static final ImmutableSortedSet<String> ACTIONS =
       ImmutableSortedSet.of("start", "stop", "restart", "monitor", "status", "meta-data");
 
-  /** States from which a unit leaves by itself. */
+  /** The transient states, which a unit leaves by itself. */
   private static final ImmutableSet<String> PASSING = ImmutableSet.of("activating", "deactivating");
 
   private static final ImmutableSet<String> RUNNING = ImmutableSet.of("active", "reloading");
 
-  /** A masked unit is there, although it can't be started. */
+  /** The load states of an installed unit. A masked unit counts, although it can't be started. */
   private static final ImmutableSet<String> INSTALLED = ImmutableSet.of("loaded", "masked");
 
-  /** systemd is away for about this time when it executes itself again, or the bus restarts. */
+  /** The pause before a retry: about as long as systemd's re-execution or a bus restart takes. */
   private static final long RETURN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final ServiceSettings settings;
@@ -45,7 +46,7 @@ final class SystemdUnits {
   }
 
   /**
-   * The names of all units that resources can manage, as resources name them.
+   * The units that resources can manage, each named as in a resource's type.
    *
    * @throws AgentException if systemd can't be asked
    */
@@ -72,7 +73,7 @@ final class SystemdUnits {
     }
     if (!Files.isDirectory(settings.units())) {
       // Without systemd no unit runs, so a stop succeeds. A failed stop would get the node fenced.
-      return action.equals("stop")
+      return Task.of(action) == Task.STOP
           ? AgentRun.ended(result(OcfExitCode.OK, ""))
           : AgentRunner.notInstalled(
               String.format(
@@ -95,7 +96,7 @@ final class SystemdUnits {
         what, call.limits().timeout(), isOver -> carryOut(action, unit.toString(), isOver));
   }
 
-  /** Repeats an action while systemd or the bus is away. A repeated job joins the first one. */
+  /** Retries while systemd or the bus is unreachable. A repeated job merges with the first. */
   private AgentResult carryOut(String action, String unit, BooleanSupplier isOver)
       throws InterruptedException {
     while (true) {
@@ -146,7 +147,7 @@ final class SystemdUnits {
     }
   }
 
-  /** A node that is about to leave may still be ordered to start something. */
+  /** Whether the cluster's own unit is stopping. The node may still receive a start order then. */
   private static boolean isManagerStopping(Systemd systemd) throws SystemdException {
     for (String manager : UnitDropIn.MANAGERS) {
       if (systemd.state(manager).active().equals("deactivating")) {
@@ -161,7 +162,8 @@ final class SystemdUnits {
     try (Systemd systemd = Systemd.connect(settings.bus(), isOver)) {
       Systemd.State before = systemd.state(unit);
       if (!INSTALLED.contains(before.load()) && Systemd.STOPPED.contains(before.active())) {
-        // systemd would refuse to stop it, and a failed stop would have the node fenced.
+        // systemd would refuse to stop the missing unit, and a failed stop would get the node
+        // fenced.
         return result(OcfExitCode.OK, "");
       }
       systemd.subscribe();
@@ -175,11 +177,11 @@ final class SystemdUnits {
   }
 
   /**
-   * Gives a unit back to systemd. That comes before the stop, which would otherwise wait for the
-   * end of this node's daemons while these wait for the stop. The reload does not depend on the
-   * file: an earlier attempt may have removed it.
+   * Removes a unit's drop-in file, so that systemd controls the unit again. Must precede the stop,
+   * which would otherwise wait for this node's daemons to end while they wait for the stop. systemd
+   * is reloaded even without a file, since an earlier attempt may have removed the file.
    *
-   * @return what went wrong; the stop is tried nevertheless
+   * @return a description of the failure, or empty; the stop is tried in either case
    */
   private String release(Systemd systemd, String unit) throws SystemdException {
     try {
@@ -213,7 +215,7 @@ final class SystemdUnits {
     }
   }
 
-  /** The state that a unit comes to. */
+  /** Waits until a unit is neither activating nor deactivating, and returns its state. */
   private static Systemd.State settled(Systemd systemd, String unit)
       throws SystemdException, InterruptedException {
     Systemd.State state = systemd.state(unit);
@@ -247,7 +249,7 @@ final class SystemdUnits {
       Element.Builder one =
           Element.builder("action").attribute("name", action).attribute("timeout", "100s");
       actions.child(
-          action.equals("monitor") ? one.attribute("interval", "60s").build() : one.build());
+          Task.of(action) == Task.MONITOR ? one.attribute("interval", "60s").build() : one.build());
     }
     return Element.builder("resource-agent")
         .attribute("name", unit)

@@ -1,6 +1,7 @@
 package io.systole.scheduler;
 
 import io.systole.cib.history.ClaimSection;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.Inputs;
 import io.systole.scheduler.ordering.OrderedActions;
@@ -15,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The stop of a machine would end the unmanaged resources in its guest. So such a machine is held,
- * unless a failure, a shutdown, a ticket or the quorum requires its stop.
+ * The stop of a machine would end the unmanaged resources in its guest. So the plan holds (does not
+ * stop) the machine, unless a failure, a shutdown, a ticket or the quorum requires its stop.
  */
 final class HeldGuests {
   private HeldGuests() {}
@@ -44,12 +45,12 @@ final class HeldGuests {
         .filter(guest ->
             required.stream()
                 .noneMatch(
-                    one -> one.is("stop") && one.resource() == guest.machine().orElseThrow()))
+                    one -> one.is(Task.STOP) && one.resource() == guest.machine().orElseThrow()))
         .map(Node::name)
         .toList();
   }
 
-  /** Whether it is the machine of a guest in which an unmanaged resource may run. */
+  /** Whether the resource is the machine of a guest in which an unmanaged resource may run. */
   static boolean isOccupied(ClusterState cluster, Resource machine) {
     return occupied(cluster).anyMatch(guest -> guest.machine().equals(Optional.of(machine)));
   }
@@ -71,7 +72,7 @@ final class HeldGuests {
         .filter(node -> isHealthyGuest(node) && node.online())
         .filter(guest ->
             guest.running().stream()
-                .flatMap(one -> ordered.actions().table().of(one, "stop", 0).stream())
+                .flatMap(one -> ordered.actions().table().of(one, Task.STOP, 0).stream())
                 .anyMatch(stop ->
                     stop.node() == guest && !ordered.optional(stop) && !ordered.runnable(stop)));
   }
@@ -80,7 +81,7 @@ final class HeldGuests {
     return node.isGuest() && !node.unclean() && !node.remoteRequiresReset();
   }
 
-  /** A refresh and a new connection erase the history, but not the claims. */
+  /** The guests with claims of unmanaged resources. Claims outlast a refresh or reconnection. */
   private static Stream<Node> claimed(ClusterState cluster) {
     Subjects subjects = new Subjects(cluster);
     return cluster.cib().child("status").stream()
@@ -90,13 +91,13 @@ final class HeldGuests {
         .flatMap(claim -> Stream.ofNullable(cluster.node(claim.node().value())));
   }
 
-  /** The stop may be blocked by a claim that only a probe in the held guest can end. */
+  /** Whether a machine's stop is required, even if a claim in the guest blocks it until a probe. */
   private static boolean isToStop(Plan plan, Resource machine) {
     return !machine.status().running().isEmpty()
         && plan.assignment().managed(machine)
         && !Subjects.mustEnd(machine)
-        && !plan.ordered().isPlanned(machine, "migrate_from")
-        && plan.ordered().actions().table().of(machine, "stop", 0).stream()
+        && !plan.ordered().isPlanned(machine, Task.MIGRATE_FROM)
+        && plan.ordered().actions().table().of(machine, Task.STOP, 0).stream()
             .anyMatch(stop -> !plan.ordered().optional(stop));
   }
 

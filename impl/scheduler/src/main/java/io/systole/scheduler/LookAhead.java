@@ -12,6 +12,7 @@ import io.systole.cib.history.DutySection;
 import io.systole.cib.history.StatusHistories;
 import io.systole.cib.values.Score;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.preferences.Aim;
@@ -33,15 +34,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Some scores depend on where resources run, so the plan after a finished one may move them again.
- * A live plan sends them to their final places at once.
+ * Some scores depend on where resources run, so the next plan may move resources again. A live plan
+ * predicts these moves, and assigns the resources to their final nodes at once.
  */
 final class LookAhead {
 
   private LookAhead() {}
 
   /**
-   * The resources that a plan should send elsewhere; empty if none would move after it.
+   * The final placement of the resources; empty if no resource would move after the plan.
    *
    * @param reader reads a CIB at the time of the plan
    */
@@ -69,7 +70,7 @@ final class LookAhead {
     return !plan.ordered().optional(action) && !plan.ordered().runnable(action);
   }
 
-  /** Beside a recovery that has begun, only the families with new activations may move. */
+  /** The resources that may move. During a recovery, only families with new activations may. */
   private static Set<String> subjects(Plan plan) {
     Duties duties = plan.preferences().duties();
     if (!duties.bindAny()) {
@@ -105,13 +106,13 @@ final class LookAhead {
                 .anyMatch(LookAhead::isSoft)
             || steps(plan)
                 .anyMatch(one ->
-                    one.is("promote") && hasProbes(plan, requireNonNull(one.resource()).top())));
+                    one.is(Task.PROMOTE) && hasProbes(plan, requireNonNull(one.resource()).top())));
   }
 
-  /** The wishes of a dependent may count only while it runs. */
+  /** Whether the plan stops a dependent, whose scores may count only while it runs. */
   private static boolean endsInfluence(Plan plan) {
     return steps(plan)
-        .filter(one -> one.is("stop") && plan.ordered().isOrder(one))
+        .filter(one -> one.is(Task.STOP) && plan.ordered().isOrder(one))
         .map(one -> requireNonNull(one.resource()))
         .filter(one -> plan.assignment().node(one) == null && !one.anonymousInstance())
         .flatMap(one -> Stream.of(one, one.top()))
@@ -120,8 +121,8 @@ final class LookAhead {
   }
 
   /**
-   * The assignment ignores a dependent's scores if they would leave its primary no node, so the
-   * dependent may get none. Once the primary runs, its stickiness lets the next plan apply them.
+   * Whether the plan starts a primary whose dependent has no node. The assignment ignores the
+   * dependent's scores if they leave the primary no node. Stickiness lets the next plan apply them.
    */
   private static boolean strandsDependent(Plan plan) {
     Set<Resource> started =
@@ -142,19 +143,22 @@ final class LookAhead {
    */
   private static boolean hasBlockedStart(Plan plan) {
     return plan.ordered().all().stream()
-        .anyMatch(one -> one.is("start") && one.node() != null && isBlocked(plan, one));
+        .anyMatch(one -> one.is(Task.START) && one.node() != null && isBlocked(plan, one));
   }
 
-  /** Only dependents outweigh that score, and their weight depends on the nodes that are left. */
+  /**
+   * Whether a start is on a node with a negative score. Only dependents outweigh that score, and
+   * their weight depends on the nodes that are left.
+   */
   private static boolean startsOnAvoidedNode(Plan plan, Action step) {
     Scores own = plan.preferences().scores(requireNonNull(step.resource()));
     int node = requireNonNull(step.node()).index();
-    return step.is("start") && own.has(node) && own.get(node) < 0;
+    return step.is(Task.START) && own.has(node) && own.get(node) < 0;
   }
 
   /** A promotion score counts only on the nodes where the clone has been probed. */
   private static boolean hasProbes(Plan plan, Resource clone) {
-    return clone.primitives().anyMatch(one -> plan.ordered().isPlanned(one, "monitor"));
+    return clone.primitives().anyMatch(one -> plan.ordered().isPlanned(one, Task.MONITOR));
   }
 
   /** The CIB after the plan. The stored duties have ended by then. */
@@ -166,7 +170,7 @@ final class LookAhead {
   private static Element withNewRoles(Plan plan) {
     return Projection.after(
         plan.cluster(),
-        Stream.of("demote", "stop", "start", "promote")
+        Stream.of(Task.DEMOTE, Task.STOP, Task.START, Task.PROMOTE)
             .flatMap(task -> steps(plan).filter(one -> one.is(task)))
             .map(one ->
                 new Projection.Step(
@@ -174,7 +178,7 @@ final class LookAhead {
             .toList());
   }
 
-  /** Where the resources of a cluster would go; empty if that takes no role from any of them. */
+  /** The assignment for this state; empty if no subject would leave its node or be demoted. */
   private static Optional<Aim> moves(
       ClusterState cluster, Set<String> subjects, SetMultimap<String, String> blocked) {
     Assignment assignment = Assignment.of(cluster, Preferences.of(cluster));
@@ -197,7 +201,7 @@ final class LookAhead {
     return moves ? Optional.of(new Aim(subjects, outcome)) : Optional.empty();
   }
 
-  /** A mandatory colocation only strengthens the place that its resources have got. */
+  /** Whether a colocation may move resources later. A mandatory one only confirms their nodes. */
   private static boolean isSoft(Colocation colocation) {
     return colocation.score() < Score.INFINITY
         || !colocation.influence()

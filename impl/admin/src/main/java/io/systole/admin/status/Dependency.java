@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ListMultimap;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Colocation;
-import io.systole.scheduler.preferences.OrderConstraint;
+import io.systole.scheduler.preferences.OrderingConstraint;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.ClusterState;
@@ -61,7 +61,7 @@ public record Dependency(
             .collect(Collectors.toSet());
     Map<Set<String>, Dependency> all = new LinkedHashMap<>();
     Stream.concat(
-            orders(preferences.orders()),
+            orders(preferences.orderings()),
             cluster.resources().stream()
                 .flatMap(resource -> preferences.dependsOn(resource).stream())
                 .map(Dependency::of))
@@ -72,21 +72,21 @@ public record Dependency(
   }
 
   /** An order for "some of these" leads through a point in time, which is no resource. */
-  private static Stream<Dependency> orders(List<OrderConstraint> orders) {
-    ListMultimap<String, OrderConstraint.End> beforePoint = ArrayListMultimap.create();
+  private static Stream<Dependency> orders(List<OrderingConstraint> orders) {
+    ListMultimap<String, OrderingConstraint.End> beforePoint = ArrayListMultimap.create();
     orders.stream()
         .filter(order -> order.then().resource() == null)
-        .forEach(order -> beforePoint.put(order.then().task(), order.first()));
+        .forEach(order -> beforePoint.put(order.then().operation(), order.first()));
     return orders.stream()
         .filter(order -> !order.relations().contains(Relation.THEN_IMPLIES_FIRST))
         .flatMap(order ->
             (order.first().resource() == null
-                    ? beforePoint.get(order.first().task())
+                    ? beforePoint.get(order.first().operation())
                     : List.of(order.first()))
                 .stream().flatMap(first -> of(order, first).stream()));
   }
 
-  private static Optional<Dependency> of(OrderConstraint order, OrderConstraint.End first) {
+  private static Optional<Dependency> of(OrderingConstraint order, OrderingConstraint.End first) {
     Resource primary = first.resource();
     Resource dependent = order.then().resource();
     if (primary == null || dependent == null) {
@@ -100,9 +100,9 @@ public record Dependency(
             order.id(),
             order.relations().contains(Relation.SERIALIZE) ? Kind.SERIALIZE : Kind.ORDER,
             name(primary),
-            first.task(),
+            first.operation(),
             name(dependent),
-            order.then().task(),
+            order.then().operation(),
             mandatory ? Score.INFINITY : 0));
   }
 

@@ -11,6 +11,7 @@ import com.google.common.collect.Range;
 import com.google.common.primitives.Longs;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentRun;
+import io.systole.kernel.Task;
 import io.systole.posix.ProcessStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,34 +26,35 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Notes when the operations ran that may have started a resource's processes. A daemon can change
- * its environment, user, session and cgroup, but not the moment of its birth.
+ * Records when the operations ran that may have started a resource's processes. A daemon can change
+ * its environment, user, session and cgroup, but not its start time.
  *
  * <p>Each resource has a file, so the next executor finds the processes too. A line has the first
  * and the last clock tick of an operation. Other lines are ignored.
  */
 public final class StartTimes {
-  private static final ImmutableSet<String> STARTING =
-      ImmutableSet.of("start", "promote", "demote", "reload", "reload-agent", "migrate_from");
+  private static final ImmutableSet<Task> STARTING =
+      ImmutableSet.of(
+          Task.START, Task.PROMOTE, Task.DEMOTE, Task.RELOAD, Task.RELOAD_AGENT, Task.MIGRATE_FROM);
 
-  /** The start, and the latest operations after it. */
+  /** The most operations recorded per resource: the start, and the latest after it. */
   static final int MAX_SPANS = 8;
 
   private final Path folder;
   private final Logger log;
 
-  /** The folder should be in memory. It is made when it is needed. */
+  /** The folder should be on a memory file system. It is created when it is needed. */
   public StartTimes(Path folder, Logger log) {
     this.folder = folder;
     this.log = log;
   }
 
-  /** Runs a call. Its result comes after its time was noted. */
+  /** Runs a call. The result completes only after the call's time span is recorded. */
   public AgentRun around(AgentCall call, Supplier<AgentRun> start) {
     try {
-      if (call.action().equals("stop")) {
+      if (call.task() == Task.STOP) {
         Files.deleteIfExists(file(call));
-      } else if (STARTING.contains(call.action())) {
+      } else if (STARTING.contains(call.task())) {
         // The file is made now, since the call may end after the node has stopped.
         if (!Files.isDirectory(folder)) {
           Files.createDirectories(folder);
@@ -67,7 +69,7 @@ public final class StartTimes {
     return start.get();
   }
 
-  /** The spans of time, in clock ticks since the machine started. */
+  /** The time spans of a resource's operations, in clock ticks since the machine's boot. */
   ImmutableList<Range<Long>> of(String resource) throws IOException {
     ImmutableList.Builder<Range<Long>> spans = ImmutableList.builder();
     try {
@@ -88,7 +90,7 @@ public final class StartTimes {
   private void add(AgentCall call, long from) {
     try {
       List<Range<Long>> spans = new ArrayList<>();
-      if (!call.action().equals("start")) {
+      if (call.task() != Task.START) {
         spans.addAll(of(call.resource()));
       }
       if (spans.size() >= MAX_SPANS) {

@@ -2,22 +2,25 @@ package io.systole.cib.graph;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import io.systole.kernel.Task;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The actions that the scheduler has planned, and their order.
+ * The actions that the scheduler has planned, and their dependencies.
  *
- * @param clusterDelay what an action gets on top of its own timeout for the ways there and back
- * @param fencingTimeout how long a fence device may take that is configured with no timeout
+ * @param clusterDelay the time added to each action's timeout for the network round trip
+ * @param fencingTimeout the timeout for a fence device that has no timeout of its own
  * @param batchLimit how many actions may run at once; 0 for any number
  * @param migrationLimit how many parts of migrations may run on a node at once; negative for any
  *     number
- * @param failedStartOffset what a failed start adds to the fail count: a number or INFINITY
- * @param failedStopOffset what a failed stop adds
- * @param synapses in the order in which they are considered: by priority, then by id
- * @param actions by id
+ * @param failedStartOffset the fail count increment of a failed start: a number or INFINITY
+ * @param failedStopOffset the fail count increment of a failed stop
+ * @param synapses the synapses in the order in which they are considered: by priority, then by id
+ * @param actions the actions by id
  */
+@RecordBuilder
 public record TransitionGraph(
     Duration clusterDelay,
     Duration fencingTimeout,
@@ -26,37 +29,30 @@ public record TransitionGraph(
     String failedStartOffset,
     String failedStopOffset,
     ImmutableList<Synapse> synapses,
-    ImmutableSortedMap<Integer, GraphAction> actions) {
+    ImmutableSortedMap<Integer, GraphAction> actions)
+    implements TransitionGraphBuilder.With {
 
-  /** Most actions in a graph. */
+  /** The maximum number of actions in a graph. */
   public static final int MAX_ACTIONS = 200_000;
 
   /**
-   * The fencer ends each operation by the timeouts of its devices, which may be longer than that of
-   * the cluster. This is for a fencer that never answers.
+   * The longest wait for a fencer that never answers. The fencer itself ends each operation by the
+   * timeouts of its devices, which may be longer than the cluster's fencing timeout.
    */
   public static final Duration FENCING_PATIENCE = Duration.ofDays(1);
 
   /** The same graph without its limits, for a caller that enforces them itself. */
   public TransitionGraph withoutLimits() {
-    return new TransitionGraph(
-        clusterDelay,
-        fencingTimeout,
-        0,
-        -1,
-        failedStartOffset,
-        failedStopOffset,
-        synapses,
-        actions);
+    return withBatchLimit(0).withMigrationLimit(-1);
   }
 
   public Optional<GraphAction> action(int id) {
     return Optional.ofNullable(actions.get(id));
   }
 
-  /** The longest that is waited for an action's end. */
+  /** The longest wait for the end of an action. */
   public Duration patience(GraphAction action) {
-    Duration own = action.operation().equals("stonith") ? FENCING_PATIENCE : action.timeout();
+    Duration own = action.task() == Task.FENCE ? FENCING_PATIENCE : action.timeout();
     return own.plus(clusterDelay);
   }
 }

@@ -3,31 +3,32 @@ package io.systole.cib.history;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The state of a resource on a node, as its history shows it.
+ * The state of a resource on a node, as the node's history shows it.
  *
- * @param role empty if the resource is not there
- * @param exact whether the last operation proves that the node holds no more than that
- * @param digest of the parameters of the last operation
+ * @param role the role of the resource; empty if the resource is not on the node
+ * @param exact whether the last operation proves that the node holds no higher role
+ * @param digest the digest of the parameters of the last operation
  */
 public record Sighting(
     String resource, NodeName node, Optional<Claim.Role> role, boolean exact, String digest) {
 
   /**
-   * An attribute of a history whose last result is missing or a failure: its node may hold the
-   * resource in this role.
+   * The attribute of a history with the role in which the node may hold the resource. It applies if
+   * the last result is missing or a failure.
    */
   public static final String CLAIM = "claim";
 
   /**
    * Reads an {@code <lrm_resource>}. Fence devices and connections have no claims.
    *
-   * @param ignored whether the administrator lets a failure of this operation count as a success
+   * @param ignored tests whether the administrator counts an operation's failure as a success
    */
   public static Optional<Sighting> of(NodeName node, Element history, Predicate<String> ignored) {
     AgentName agent = StatusHistories.agentOf(history);
@@ -57,15 +58,15 @@ public record Sighting(
     return Optional.of(seen).filter(one -> one.exact || one.role.isPresent());
   }
 
-  /** The entry of the last operation that has ended, other than a recurring one. */
+  /** The entry of the last non-recurring operation that has ended. */
   public static Optional<OperationRecord> last(Element history) {
     return OperationRecord.in(history).stream()
         .filter(entry -> entry.intervalMillis() == 0 && hasEnded(entry))
-        .filter(entry -> !entry.operation().equals("notify"))
+        .filter(entry -> entry.task() != Task.NOTIFY)
         .max(Comparator.comparingInt(OperationRecord::callId));
   }
 
-  /** Whether it proves that the node holds less than a claim allows for. */
+  /** Whether this sighting proves that the node holds a lower role than the claim states. */
   public boolean refutes(Claim claim) {
     return exact && !reaches(claim.role());
   }
@@ -86,14 +87,13 @@ public record Sighting(
     String operation = last.operation();
     int rc = OcfResult.withoutDegradation(last.rc());
     boolean succeeded = last.isDone() && rc == OcfResult.OK;
-    return switch (operation) {
-      case "monitor" -> probed(last, ignored);
-      case "stop" ->
+    return switch (Task.of(operation)) {
+      case MONITOR -> probed(last, ignored);
+      case STOP ->
           succeeded || ignored.test(operation) ? exactly(Optional.empty()) : atLeast(started());
-      case "demote" ->
-          succeeded || ignored.test(operation) ? exactly(started()) : atLeast(started());
-      case "migrate_to" -> succeeded ? exactly(Optional.of(Claim.Role.LEFT)) : atLeast(started());
-      case "promote" -> atLeast(Optional.of(Claim.Role.PROMOTED));
+      case DEMOTE -> succeeded || ignored.test(operation) ? exactly(started()) : atLeast(started());
+      case MIGRATE_TO -> succeeded ? exactly(Optional.of(Claim.Role.LEFT)) : atLeast(started());
+      case PROMOTE -> atLeast(Optional.of(Claim.Role.PROMOTED));
       default -> atLeast(started());
     };
   }
@@ -112,12 +112,12 @@ public record Sighting(
     }
     boolean expectsNothing =
         probe.key().filter(key -> key.expects(OcfResult.NOT_RUNNING)).isPresent();
-    return expectsNothing && ignored.test("monitor")
+    return expectsNothing && ignored.test(Task.MONITOR.word())
         ? exactly(Optional.empty())
         : atLeast(found(probe));
   }
 
-  /** A monitor that fails may have missed the resource. */
+  /** The role that a monitor's result allows. A failed monitor may have missed the resource. */
   private static Optional<Claim.Role> found(OperationRecord monitor) {
     return switch (OcfResult.withoutDegradation(monitor.rc())) {
       case OcfResult.NOT_RUNNING -> started().filter(_ -> !monitor.isDone());

@@ -7,8 +7,8 @@ import static io.systole.cib.options.OperationOption.ON_FAIL;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import io.systole.cib.values.Score;
+import io.systole.kernel.Task;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,41 +18,39 @@ import java.util.Optional;
  * The response to the failures of one operation, by {@code max-fail-ignore}, {@code
  * max-fail-restart}, {@code fail-escalation} and {@code on-fail} (ADR 69).
  *
- * @param task such as {@code monitor}
- * @param options those of the operation, with its defaults
+ * @param operation the name of the operation, such as {@code monitor}
+ * @param options the options of the operation, including the defaults
  */
-public record FailurePolicy(String task, long intervalMillis, OptionValues options) {
+public record FailurePolicy(String operation, long intervalMillis, OptionValues options) {
 
   /** The time between a tolerated failure and the next try. */
   public static final Duration PAUSE = Duration.ofSeconds(2);
 
-  /** The most further tries of a call. A monitor that has had them returns to its interval. */
+  /** The most retries of a call. After these, a recurring monitor returns to its interval. */
   public static final int MAX_TRIES = 10;
 
-  /** The three options. */
+  /** The three options that are passed in an order. */
   public static final ImmutableList<OperationOption> OPTIONS =
       ImmutableList.of(MAX_FAIL_IGNORE, MAX_FAIL_RESTART, FAIL_ESCALATION);
 
-  private static final ImmutableSet<String> REPEATED =
-      ImmutableSet.of("start", "stop", "promote", "demote");
-
   /** The policy in the parameters of an order. */
-  public static FailurePolicy ofOrder(String task, long millis, Map<String, String> parameters) {
+  public static FailurePolicy ofOrder(
+      String operation, long millis, Map<String, String> parameters) {
     Map<String, String> options = new LinkedHashMap<>();
     for (OperationOption option : OPTIONS) {
       Optional.ofNullable(parameters.get("CRM_meta_" + option.word().replace('-', '_')))
           .ifPresent(value -> options.put(option.word(), value));
     }
-    return new FailurePolicy(task, millis, OptionValues.of(options));
+    return new FailurePolicy(operation, millis, OptionValues.of(options));
   }
 
   /**
-   * Adds the defaults to the options of an operation. Its own {@code on-fail} goes before a default
-   * that would replace it.
+   * Adds the defaults to the options of an operation. The operation's own {@code on-fail} takes
+   * precedence over a default that would override it.
    *
-   * @param defaults adds to the map what it lacks
+   * @param defaults a function that adds the missing defaults to {@code own}
    */
-  public static void addDefaults(String task, Map<String, String> own, Runnable defaults) {
+  public static void addDefaults(String operation, Map<String, String> own, Runnable defaults) {
     boolean decided = !isRestart(Ascii.toLowerCase(own.getOrDefault(ON_FAIL.word(), "")));
     boolean escalates = own.containsKey(FAIL_ESCALATION.word());
     boolean restarts = own.containsKey(MAX_FAIL_RESTART.word());
@@ -60,24 +58,28 @@ public record FailurePolicy(String task, long intervalMillis, OptionValues optio
     if (decided && !escalates) {
       own.remove(FAIL_ESCALATION.word());
     }
-    if (decided && !restarts && task.equals("monitor")) {
+    if (decided && !restarts && Task.of(operation) == Task.MONITOR) {
       own.remove(MAX_FAIL_RESTART.word());
     }
   }
 
-  /** How many failures in a row an executor meets by running the same call again. */
+  public Task task() {
+    return Task.of(operation);
+  }
+
+  /** The number of consecutive failures after which the executor just repeats the call. */
   public int tolerated() {
     if (isRecurringMonitor()) {
       return count(MAX_FAIL_IGNORE);
     }
     int wanted =
-        task.equals("monitor")
+        task() == Task.MONITOR
             ? count(MAX_FAIL_IGNORE)
             : isRepeated() ? count(MAX_FAIL_RESTART) : 0;
     return Math.min(wanted, MAX_TRIES);
   }
 
-  /** The time from the end of the tolerated failure with this number to the next try. */
+  /** The pause before the next try, after the tolerated failure with the given number. */
   public long pauseMillis(long failure) {
     if (intervalMillis == 0) {
       return PAUSE.toMillis();
@@ -85,7 +87,7 @@ public record FailurePolicy(String task, long intervalMillis, OptionValues optio
     return failure > MAX_TRIES ? intervalMillis : Math.min(intervalMillis, PAUSE.toMillis());
   }
 
-  /** The longest time that the tolerated failures add, if each try takes this long. */
+  /** The most time that tolerated failures can add, if each try takes {@code tryMillis}. */
   public long addedMillis(long tryMillis) {
     long quick = Math.min(tolerated(), MAX_TRIES);
     return tolerated() * tryMillis
@@ -94,16 +96,16 @@ public record FailurePolicy(String task, long intervalMillis, OptionValues optio
   }
 
   /**
-   * The value of {@code on-fail} that holds for a failure in the history; empty for the default.
+   * The effective {@code on-fail} for a failure in the history; empty for the default.
    *
-   * @param counted the fail count of this operation on that node
+   * @param counted the fail count of this operation on the node of the failure
    */
   public String onFail(int counted) {
     String plain = Ascii.toLowerCase(options.written(ON_FAIL).orElse(""));
     if (!isLimited()) {
       return plain;
     }
-    // A failure is on record before it is counted.
+    // The history shows a failure before the fail count does, so assume at least 1.
     if (Math.max(counted, 1) <= restarts()) {
       return "";
     }
@@ -111,7 +113,7 @@ public record FailurePolicy(String task, long intervalMillis, OptionValues optio
     return escalation.equals("ban") ? "migrate" : escalation;
   }
 
-  /** How many counted failures of a monitor on one node are met by a restart. */
+  /** The number of counted monitor failures on one node that lead to a restart. */
   public int restarts() {
     return isRecurringMonitor() ? count(MAX_FAIL_RESTART) : 0;
   }
@@ -122,7 +124,7 @@ public record FailurePolicy(String task, long intervalMillis, OptionValues optio
         && (options.usable(MAX_FAIL_RESTART).isPresent() || escalation().isPresent());
   }
 
-  /** Whether it is an operation to which those two options apply. */
+  /** Whether {@code max-fail-restart} and {@code fail-escalation} apply to this operation. */
   public boolean mayEscalate() {
     return isRecurringMonitor() || isRepeated();
   }
@@ -130,7 +132,7 @@ public record FailurePolicy(String task, long intervalMillis, OptionValues optio
   /** The value of {@code fail-escalation}, if it is possible for this operation. */
   public Optional<String> escalation() {
     boolean promoted =
-        task.equals("promote")
+        task() == Task.PROMOTE
             || (isRecurringMonitor()
                 && options.choice(OperationOption.ROLE).matches("promoted|master"));
     return Optional.of(options.choice(FAIL_ESCALATION))
@@ -140,15 +142,15 @@ public record FailurePolicy(String task, long intervalMillis, OptionValues optio
   }
 
   private boolean isRecurringMonitor() {
-    return task.equals("monitor") && intervalMillis > 0;
+    return task() == Task.MONITOR && intervalMillis > 0;
   }
 
   private boolean isRepeated() {
-    return intervalMillis == 0 && REPEATED.contains(task);
+    return intervalMillis == 0 && (task().bringsUp() || task().takesDown());
   }
 
   private boolean isStop() {
-    return task.equals("stop");
+    return task() == Task.STOP;
   }
 
   private int count(OperationOption option) {

@@ -2,25 +2,26 @@ package io.systole.cib.resources;
 
 import io.systole.cib.options.NvPair;
 import io.systole.cib.options.SetKind;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.Map;
 
-/** The elements of resources that follow from others and that nobody wrote. */
+/** Builds the XML of resources that are derived from other resources and not configured. */
 final class ImplicitResources {
 
   private ImplicitResources() {}
 
   /**
-   * A connection to a remote executor, which is asked every half minute whether it is there.
+   * A connection to a remote executor, monitored every 30 seconds.
    *
-   * @param startTimeout the empty string if it is that of all operations
+   * @param startTimeout the timeout of the start; empty for the default of all operations
    */
   static Element connection(
       String name, String startTimeout, Map<String, String> meta, Map<String, String> parameters) {
     Element.Builder operations =
-        Element.builder("operations").child(op(name, "monitor", "30s", "30s"));
+        Element.builder("operations").child(op(name, Task.MONITOR.word(), "30s", "30s"));
     if (!startTimeout.isEmpty()) {
-      operations.child(op(name, "start", "0s", startTimeout));
+      operations.child(op(name, Task.START.word(), "0s", startTimeout));
     }
     Element.Builder primitive =
         Element.builder("primitive")
@@ -36,9 +37,6 @@ final class ImplicitResources {
     return primitive.build();
   }
 
-  /** A set of names and values. */
-
-  /** An operation. */
   static Element op(String resource, String task, String interval, String timeout) {
     String id = resource + "-" + task + "-interval-" + interval;
     return Element.builder("op")

@@ -2,6 +2,7 @@ package io.systole.cluster.group;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
 
@@ -9,16 +10,17 @@ import io.systole.kernel.ViewId;
  * The state of the groups on one node.
  *
  * @param self this node
- * @param incarnation of this node's engine, different after each restart
- * @param quorum what this node knows of the quorum
+ * @param incarnation the id of this node's engine, different after each restart
+ * @param quorum the quorum settings as this node knows them
  * @param local the groups that processes of this node are in, or are about to enter, with the
- *     serials of their joins
- * @param nextSerial greater than every serial used
- * @param phase how far the present view has come
- * @param incarnations of the nodes, as of the last view that was completed
- * @param members who is in which group, as of the last change in agreed order
- * @param waiting what processes of this node want to send once the view is complete
+ *     serial numbers of their joins
+ * @param nextSerial the serial number of the next join, greater than every number used
+ * @param phase the progress of the current node view
+ * @param incarnations the incarnation of each node, as of the last completed view
+ * @param members the members of each group, as of the last change in agreed order
+ * @param waiting the outgoing messages of this node that wait until the view is complete
  */
+@RecordBuilder
 public record GroupsState(
     NodeName self,
     long incarnation,
@@ -28,27 +30,28 @@ public record GroupsState(
     Phase phase,
     ImmutableSortedMap<NodeName, Long> incarnations,
     ImmutableSortedMap<String, ImmutableSortedMap<NodeName, Membership>> members,
-    ImmutableList<GroupMessage> waiting) {
+    ImmutableList<GroupMessage> waiting)
+    implements GroupsStateBuilder.With {
 
-  /** How far a node's view has come. */
+  /** The progress of the current node view. */
   public sealed interface Phase {
 
     /** No view has been reported yet. */
     record Starting() implements Phase {}
 
     /**
-     * The nodes of a view exchange their groups.
+     * The nodes of a new view exchange their group memberships.
      *
-     * @param announced what has come so far
+     * @param announced the announcements received so far
      */
     record Transferring(
         NodeView view, ImmutableSortedMap<NodeName, GroupMessage.Announced> announced)
         implements Phase {}
 
     /**
-     * All nodes of the view know the same.
+     * All nodes of the view know the same group members.
      *
-     * @param changes how many group views this node view has seen, the first being 1
+     * @param changes the number of group views in this node view so far, starting at 1
      */
     record Agreed(NodeView view, int changes) implements Phase {}
 
@@ -56,7 +59,6 @@ public record GroupsState(
     record Lost() implements Phase {}
   }
 
-  /** The state of a node that starts. */
   public static GroupsState initial(NodeName self, long incarnation, QuorumPolicy policy) {
     return new GroupsState(
         self,
@@ -70,12 +72,11 @@ public record GroupsState(
         ImmutableList.of());
   }
 
-  /** The members of a group by node. */
   public ImmutableSortedMap<NodeName, Membership> members(String group) {
     return members.getOrDefault(group, ImmutableSortedMap.of());
   }
 
-  /** Whether the process of this node is known to all as a member. */
+  /** Whether this node's process has joined the group, and all nodes have agreed on that. */
   boolean isIn(String group) {
     Long serial = local.get(group);
     return serial != null && new Membership(incarnation, serial).equals(members(group).get(self));
@@ -85,45 +86,19 @@ public record GroupsState(
     return new GroupMessage.Announced(incarnation, quorum, local);
   }
 
-  /** The number of the {@code change}th group view of a node view. */
+  /** The id of the {@code change}th group view of a node view. */
   static ViewId groupView(NodeView view, int change) {
     return new ViewId(view.id().number() * Groups.MAX_CHANGES_A_VIEW + change, view.id().creator());
   }
 
-  GroupsState withPhase(Phase newPhase) {
-    return new GroupsState(
-        self, incarnation, quorum, local, nextSerial, newPhase, incarnations, members, waiting);
-  }
-
   GroupsState withLocal(ImmutableSortedMap<String, Long> newLocal, long newNextSerial) {
-    return new GroupsState(
-        self, incarnation, quorum, newLocal, newNextSerial, phase, incarnations, members, waiting);
-  }
-
-  GroupsState withMembers(
-      ImmutableSortedMap<String, ImmutableSortedMap<NodeName, Membership>> newMembers) {
-    return new GroupsState(
-        self, incarnation, quorum, local, nextSerial, phase, incarnations, newMembers, waiting);
-  }
-
-  GroupsState withWaiting(ImmutableList<GroupMessage> newWaiting) {
-    return new GroupsState(
-        self, incarnation, quorum, local, nextSerial, phase, incarnations, members, newWaiting);
+    return withLocal(newLocal).withNextSerial(newNextSerial);
   }
 
   GroupsState completed(
       QuorumClaim newQuorum,
       ImmutableSortedMap<NodeName, Long> newIncarnations,
       ImmutableSortedMap<String, ImmutableSortedMap<NodeName, Membership>> newMembers) {
-    return new GroupsState(
-        self,
-        incarnation,
-        newQuorum,
-        local,
-        nextSerial,
-        phase,
-        newIncarnations,
-        newMembers,
-        waiting);
+    return withQuorum(newQuorum).withIncarnations(newIncarnations).withMembers(newMembers);
   }
 }

@@ -1,6 +1,7 @@
 package io.systole.coordination.store;
 
 import com.google.protobuf.ByteString;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.coordination.wire.EtcdWire.KeyValue;
 import io.systole.coordination.wire.StoreWire.ImagePart;
 import io.systole.coordination.wire.StoreWire.LeaseRecord;
@@ -12,26 +13,28 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * All that applications have stored. A value: a command gives a new one, which shares what it has
- * not changed.
+ * The immutable contents of the store. A command creates a new store, which shares all unchanged
+ * data.
  *
- * @param revision counts the commands that have changed keys, from 1
- * @param epoch the revision after the last jump, or 0
+ * @param revision the count of commands that have changed keys, starting at 1
+ * @param epoch the revision after the last jump forward (a restore or an accepted copy), or 0
  */
+@RecordBuilder
 public record Store(
     long revision,
     long epoch,
     TreePMap<ByteString, KeyValue> keys,
     Leases leaseTable,
     Revisions history,
-    Room room) {
+    Room room)
+    implements StoreBuilder.With {
   public static final Store EMPTY =
       new Store(1, 0, TreePMap.empty(KeyRange.ORDER), Leases.NONE, Revisions.NONE, Room.EMPTY);
 
-  /** The least distance of a jump. */
+  /** The least number of revisions that a jump skips. */
   private static final long JUMP_REVISIONS = 1_000_000_000;
 
-  /** Reads an image in one message. */
+  /** Rebuilds a store from an image that is a single message. */
   public static Store of(StoreImage image) {
     if (image.getPartsCount() > 0) {
       ImageReader reader = ImageReader.START;
@@ -54,18 +57,18 @@ public record Store(
     return store.at(image.getRevision(), history);
   }
 
-  /** The image in one message. {@link ImageParts} suits a store of any size. */
+  /** The whole image as a single message. For a large store, use {@link ImageParts}. */
   public StoreImage image() {
     return StoreImage.newBuilder().addAllParts(ImageParts.all(this)).build();
   }
 
   /**
-   * The store after a copy that may be old was accepted or restored. It keeps keys and leases. Its
-   * history ends, so every client has to list again.
+   * The store after a possibly old copy was accepted or restored: its revision jumps forward. It
+   * keeps keys and leases. Its history ends, so every client has to list the keys again.
    *
-   * <p>Lost copies may have jumped too, and nobody knows how far. So the revision also passes the
-   * microseconds since 1970, which grow faster than any store's revision and still fit in the
-   * numbers of JavaScript.
+   * <p>Lost copies may have jumped too, by an unknown distance. So the new revision is also at
+   * least the microseconds since 1970, which grow faster than any store's revision and still fit in
+   * the numbers of JavaScript.
    *
    * @param known the greatest revision that another copy is known to have had, or 0
    * @param epochMillis the time of day. All replicas must use the same value
@@ -114,14 +117,14 @@ public record Store(
   }
 
   Store at(long next, Revisions changes) {
-    return new Store(next, epoch, keys, leaseTable, changes, room);
+    return withRevision(next).withHistory(changes);
   }
 
   Store with(Revisions changes) {
     return at(revision, changes);
   }
 
-  /** With a new key, or a new value of a key. */
+  /** Returns the store with a key added or overwritten. */
   Store with(KeyValue pair) {
     KeyValue old = keys.get(pair.getKey());
     return new Store(
@@ -135,22 +138,16 @@ public record Store(
 
   Store with(LeaseRecord lease) {
     Room next = leases().containsKey(lease.getId()) ? room : room.plusLeases(lease.getUser(), 1);
-    return new Store(revision, epoch, keys, leaseTable.plus(lease), history, next);
+    return withLeaseTable(leaseTable.plus(lease)).withRoom(next);
   }
 
-  /** With other limits. Other prefixes make it necessary to count all keys again. */
+  /** Returns the store with new limits. If the prefixes change, all keys are counted again. */
   Store with(StoreLimits limits) {
     Applications next = new Applications(limits);
     if (next.prefixes().equals(room.applications().prefixes())) {
-      return new Store(revision, epoch, keys, leaseTable, history, room.with(next));
+      return withRoom(room.with(next));
     }
-    return new Store(
-        revision,
-        epoch,
-        keys,
-        leaseTable,
-        history.regrouped(next),
-        room.recounted(next, keys.values()));
+    return withHistory(history.regrouped(next)).withRoom(room.recounted(next, keys.values()));
   }
 
   Store without(KeyValue pair) {
@@ -164,12 +161,6 @@ public record Store(
   }
 
   Store without(LeaseRecord lease) {
-    return new Store(
-        revision,
-        epoch,
-        keys,
-        leaseTable.minus(lease),
-        history,
-        room.plusLeases(lease.getUser(), -1));
+    return withLeaseTable(leaseTable.minus(lease)).withRoom(room.plusLeases(lease.getUser(), -1));
   }
 }

@@ -7,6 +7,7 @@ import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
+import io.systole.kernel.Task;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.ClusterEvent.Interruption;
 import io.systole.scheduler.health.ClusterHealth;
@@ -38,7 +39,7 @@ final class Interruptions {
   private final List<String> bundles = new ArrayList<>();
   private Optional<Element> indexed = Optional.empty();
 
-  /** The results of one transition often meet the same CIB. */
+  /** Caches the state per CIB, since the results of one transition often see the same CIB. */
   private final LoadingCache<Cib, ClusterState> states =
       CacheBuilder.newBuilder()
           .weakKeys()
@@ -46,8 +47,8 @@ final class Interruptions {
           .build(CacheLoader.from(cib -> Services.present(cib.root())));
 
   /**
-   * The position of a primitive in the configuration. A plain one is needed by its service, and by
-   * no other.
+   * The position of a primitive in the configuration. A plain primitive is needed by its own
+   * service, and by no other service.
    */
   private record Place(String service, boolean plain, boolean fencing) {}
 
@@ -70,7 +71,7 @@ final class Interruptions {
   /**
    * The effect of losing a node.
    *
-   * @param gone all nodes that were lost together with it
+   * @param gone matches all nodes that were lost at the same time
    */
   static Loss ofNode(ClusterState cluster, String name, Predicate<String> gone) {
     Node node = cluster.node(name);
@@ -108,7 +109,8 @@ final class Interruptions {
             (one, node) -> one.configId().equals(id) && node.name().equals(outcome.node()));
     List<Resource> instances =
         cluster.resources().stream().filter(one -> one.configId().equals(id)).toList();
-    return outcome.operation().equals("promote") || outcome.operation().equals("demote")
+    return Task.of(outcome.operation()) == Task.PROMOTE
+            || Task.of(outcome.operation()) == Task.DEMOTE
         ? effect.withoutService(instances.stream().filter(effect.health::needsPromotion))
         : effect.of(
             instances.stream()
@@ -119,9 +121,9 @@ final class Interruptions {
   }
 
   /**
-   * The facts of an operation that decide on its effect.
+   * The facts of an operation that determine its effect.
    *
-   * @param node where it ran
+   * @param node the node on which the operation ran
    */
   record OperationOutcome(String resource, String node, String operation, boolean failed) {}
 
@@ -135,7 +137,7 @@ final class Interruptions {
       health = new ClusterHealth(cluster, lost);
     }
 
-    /** The loss of a replica interrupts nothing. */
+    /** The interruptions that the lost instances cause. An unpromoted replica causes none. */
     ImmutableList<Interruption> of(List<Resource> lost) {
       return withoutService(
           lost.stream()

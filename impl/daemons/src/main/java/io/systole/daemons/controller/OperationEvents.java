@@ -8,6 +8,7 @@ import io.systole.cib.alerts.AlertEvent;
 import io.systole.cib.alerts.AlertEvents;
 import io.systole.cib.values.Values;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.ClusterEvent.Interruption;
 import io.systole.node.journal.ClusterEvent.OperationEnded;
@@ -22,16 +23,16 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Turns the results of operations into events. A node that is off takes its journal along. So this
- * node also copies from the CIB each failure, and the end of each interruption that it has
- * recorded. Some nodes copy all results. For the journal's thread alone.
+ * Turns the results of operations into journal events. The journal of a node that is off cannot be
+ * read. So this node also copies from the CIB each failure, and the end of each interruption that
+ * it has recorded. Some nodes copy all results. Only the journal's thread may use this.
  */
 final class OperationEvents {
 
-  /** The most entries of each set. */
+  /** The most entries in each of the sets below. */
   private static final int MAX_REMEMBERED = 10_000;
 
-  /** A node that returns receives older results. */
+  /** Older results, such as a returning node receives, are not copied. */
   private static final int MAX_AGE_SECONDS = 60;
 
   private static final int ID_DIGITS = 12;
@@ -39,7 +40,7 @@ final class OperationEvents {
   private final String self;
   private final Interruptions interruptions;
 
-  /** Resources and nodes whose last operation failed. Their next good monitor is no routine. */
+  /** Resource and node of each last operation that failed. The next good monitor is recorded. */
   private final Set<List<String>> failing = new HashSet<>();
 
   private final Set<Missing> missing = remembered();
@@ -55,12 +56,12 @@ final class OperationEvents {
           .map(ended -> new Report((AlertEvent.OperationEnded) ended, xml));
     }
 
-    boolean is(String task) {
-      return ended.operation().equals(task);
+    boolean is(Task task) {
+      return Task.of(ended.operation()) == task;
     }
 
     boolean isProbe() {
-      return is("monitor") && ended.intervalMillis() == 0;
+      return is(Task.MONITOR) && ended.intervalMillis() == 0;
     }
 
     int code() {
@@ -76,7 +77,7 @@ final class OperationEvents {
       return ended.status() != 0 || (code() != ended.expected() && !found);
     }
 
-    /** All results of a recurring monitor have one key. */
+    /** The call's id. The key is not enough, since all results of a recurring monitor share it. */
     String call() {
       String facts =
           String.join(
@@ -98,9 +99,9 @@ final class OperationEvents {
   }
 
   /**
-   * The event for a report of the executor, unless it is routine.
+   * The event for a report of the executor, unless the report is routine.
    *
-   * @param round of a notification
+   * @param round the round of a notification, such as {@code pre-start}
    */
   List<OperationEnded> executed(Cib known, Element result, String round) {
     return Report.of(result, self).filter(this::isNews).stream()
@@ -131,9 +132,9 @@ final class OperationEvents {
   }
 
   /**
-   * The results that are new in a CIB, and that this node's journal has to have.
+   * The results that are new in a CIB, and that this node's journal must record.
    *
-   * @param all whether this node copies all that are no routine
+   * @param all whether this node copies every result that is not routine
    */
   List<OperationEnded> copied(Cib before, Cib after, long nowSeconds, boolean all) {
     List<OperationEnded> copies = new ArrayList<>();
@@ -153,7 +154,7 @@ final class OperationEvents {
     return copies;
   }
 
-  /** This node has recorded these interruptions. */
+  /** Remembers the interruptions, so that their end is recorded too, and returns them. */
   ImmutableList<Interruption> follow(ImmutableList<Interruption> all) {
     all.forEach(one -> missing.add(new Missing(one.resource(), one.promoted())));
     return all;
@@ -172,7 +173,7 @@ final class OperationEvents {
     return report.ended.intervalMillis() > 0 && report.code() == report.ended.rc();
   }
 
-  /** A result of this node is new here if it came while the controller was away. */
+  /** Whether to copy a result. Own results are new only if the controller missed them. */
   private boolean isWanted(Report report, boolean all) {
     return !calls.contains(report.call())
         && (report.failed()
@@ -192,13 +193,13 @@ final class OperationEvents {
     if (report.failed()) {
       return List.of();
     }
-    if (report.is("promote") || report.code() == OcfResult.PROMOTED) {
+    if (report.is(Task.PROMOTE) || report.code() == OcfResult.PROMOTED) {
       return List.of(new Missing(id, true));
     }
     boolean runs =
-        report.is("start")
-            || report.is("migrate_from")
-            || (report.is("monitor") && report.code() == OcfResult.OK);
+        report.is(Task.START)
+            || report.is(Task.MIGRATE_FROM)
+            || (report.is(Task.MONITOR) && report.code() == OcfResult.OK);
     return runs ? List.of(new Missing(id, false)) : List.of();
   }
 
@@ -207,8 +208,8 @@ final class OperationEvents {
     boolean failed = report.failed();
     boolean interrupts =
         failed
-            ? !report.isProbe() && !report.is("notify")
-            : report.is("stop") || report.is("demote");
+            ? !report.isProbe() && !report.is(Task.NOTIFY)
+            : report.is(Task.STOP) || report.is(Task.DEMOTE);
     Interruptions.OperationOutcome outcome =
         new Interruptions.OperationOutcome(
             ended.resource(), ended.node(), ended.operation(), failed);
@@ -235,7 +236,7 @@ final class OperationEvents {
         report.failed() ? lastOutput(report.xml) : "");
   }
 
-  /** The executor bounds standard error and hides its secrets. It hides none in standard output. */
+  /** Returns only standard error: the executor hides secrets there, not in standard output. */
   private static String lastOutput(Element result) {
     return result
         .child("errors")
@@ -263,7 +264,7 @@ final class OperationEvents {
     return state.at("lrm", "lrm_resources").orElseGet(() -> Element.of("lrm_resources"));
   }
 
-  /** Passes on each child that differs from its namesake, or from an empty one. */
+  /** Passes each new or changed child to {@code pair}, with its old form or an empty element. */
   private static void changed(Element before, Element after, BiConsumer<Element, Element> pair) {
     if (before.equals(after)) {
       return;

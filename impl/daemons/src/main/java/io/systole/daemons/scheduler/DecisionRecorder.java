@@ -9,6 +9,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import io.systole.cib.history.Duty;
+import io.systole.kernel.Task;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.ClusterEvent.Decided;
 import io.systole.node.journal.ClusterEvent.News;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
  */
 final class DecisionRecorder {
 
-  /** Of one plan no more is recorded. */
+  /** The most decisions that are recorded for one plan. */
   private static final int MAX_DECISIONS = 1000;
 
   private ImmutableSet<PlanDifference.Decision> decided = ImmutableSet.of();
@@ -55,7 +56,7 @@ final class DecisionRecorder {
           nodes);
     }
 
-    /** A change of the quorum may follow that of its nodes by a plan. */
+    /** The changes since an earlier input. The quorum may change one plan later than the nodes. */
     News since(Input earlier) {
       boolean votes = quorate != earlier.quorate;
       return new News(
@@ -96,7 +97,7 @@ final class DecisionRecorder {
               Sets.filter(node.attributes().keySet(), name -> name.startsWith("fail-count-"))));
     }
 
-    /** For the first plan of a DC, each node has come or gone. */
+    /** The assumed earlier state of an unknown node, so that it counts as joined or lost. */
     Condition opposite() {
       return new Condition(!online, false, false, health, failures);
     }
@@ -148,13 +149,14 @@ final class DecisionRecorder {
         .collect(ImmutableSet.toImmutableSet());
   }
 
-  /** By primitive and node. */
+  /** The tasks of the plan's operations, by primitive and node. */
   private static SetMultimap<List<String>, String> operations(Plan plan) {
     SetMultimap<List<String>, String> all = LinkedHashMultimap.create();
     for (var synapse : plan.graph().synapses()) {
       Element action = synapse.action();
       String task = action.attribute("operation", "");
-      if (action.is("rsc_op") && !List.of("monitor", "notify", "cancel").contains(task)) {
+      if (action.is("rsc_op")
+          && !List.of(Task.MONITOR, Task.NOTIFY, Task.CANCEL).contains(Task.of(task))) {
         for (Element primitive : action.children("primitive")) {
           all.put(
               List.of(ClusterEvent.primitive(primitive.id()), action.attribute("on_node", "")),

@@ -3,24 +3,27 @@ package io.systole.daemons.supervisor;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /**
  * The state of a supervisor.
  *
- * @param limits as configured
+ * @param limits the configured timeouts and limits
  * @param build the build that the supervisor itself runs
  * @param installed the build that would be started now, as last seen
- * @param roles in the order in which they are started
+ * @param roles the roles, in the order in which they are started
  * @param restarts when roles were started again, in the last minute
  * @param clock the time of the last event
- * @param awake how long the supervisor has been awake, in milliseconds: a supervisor that was
- *     stopped for a while did not listen, and does not hold the silence against its roles
+ * @param awake how long the supervisor has been running, in milliseconds, without its pauses: a
+ *     supervisor that was stopped for a while does not blame its roles for the silence
  * @param ending why the node stops, if it does
- * @param stopAt when a leaving node stops anyway, or one that has given up ends at the earliest
- * @param leaveAsked whether the controller has been asked and has not answered yet
- * @param watchdog of the node, and what decides whether it is fed
+ * @param stopAt when a leaving node stops anyway, or the earliest end of a node that has given up
+ * @param leaveAsked whether the controller has been asked to leave and has not answered yet
+ * @param watchdog the node's watchdog, and the facts that decide whether it is fed
  */
+@RecordBuilder
+@RecordBuilder.Options(buildMethodName = "state") // a component has the name "build"
 public record SupervisorState(
     SupervisorLimits limits,
     String build,
@@ -33,9 +36,10 @@ public record SupervisorState(
     Optional<Ending> ending,
     long stopAt,
     boolean leaveAsked,
-    NodeWatchdog watchdog) {
+    NodeWatchdog watchdog)
+    implements SupervisorStateBuilder.With {
 
-  /** Before the beginning. */
+  /** The state before the supervisor has started any role. */
   public static SupervisorState initial(
       SupervisorLimits limits, String build, Iterable<String> roleNames) {
     ImmutableList.Builder<SupervisedRole> roles = ImmutableList.builder();
@@ -66,87 +70,11 @@ public record SupervisorState(
             Lists.transform(roles, role -> role.name().equals(changed.name()) ? changed : role)));
   }
 
-  SupervisorState withRoles(ImmutableList<SupervisedRole> newRoles) {
-    return new SupervisorState(
-        limits,
-        build,
-        installed,
-        phase,
-        newRoles,
-        restarts,
-        clock,
-        awake,
-        ending,
-        stopAt,
-        leaveAsked,
-        watchdog);
-  }
-
-  SupervisorState withPhase(NodePhase newPhase) {
-    return new SupervisorState(
-        limits,
-        build,
-        installed,
-        newPhase,
-        roles,
-        restarts,
-        clock,
-        awake,
-        ending,
-        stopAt,
-        leaveAsked,
-        watchdog);
-  }
-
-  SupervisorState withInstalled(String newInstalled) {
-    return new SupervisorState(
-        limits,
-        build,
-        newInstalled,
-        phase,
-        roles,
-        restarts,
-        clock,
-        awake,
-        ending,
-        stopAt,
-        leaveAsked,
-        watchdog);
-  }
-
-  SupervisorState withRestarts(ImmutableList<Long> newRestarts) {
-    return new SupervisorState(
-        limits,
-        build,
-        installed,
-        phase,
-        roles,
-        newRestarts,
-        clock,
-        awake,
-        ending,
-        stopAt,
-        leaveAsked,
-        watchdog);
-  }
-
   SupervisorState withTime(long newClock, long newAwake) {
-    return new SupervisorState(
-        limits,
-        build,
-        installed,
-        phase,
-        roles,
-        restarts,
-        newClock,
-        newAwake,
-        ending,
-        stopAt,
-        leaveAsked,
-        watchdog);
+    return withClock(newClock).withAwake(newAwake);
   }
 
-  /** On the way down, for {@code why}. */
+  /** A copy in which the node is stopping for the given reason. */
   SupervisorState ending(NodePhase newPhase, Ending why, long newStopAt) {
     return new SupervisorState(
         limits,
@@ -163,29 +91,11 @@ public record SupervisorState(
         watchdog);
   }
 
-  SupervisorState withLeaveAsked(boolean asked) {
-    return new SupervisorState(
-        limits, build, installed, phase, roles, restarts, clock, awake, ending, stopAt, asked,
-        watchdog);
-  }
-
   SupervisorState with(NodeWatchdog newWatchdog) {
-    return new SupervisorState(
-        limits,
-        build,
-        installed,
-        phase,
-        roles,
-        restarts,
-        clock,
-        awake,
-        ending,
-        stopAt,
-        leaveAsked,
-        newWatchdog);
+    return withWatchdog(newWatchdog);
   }
 
-  /** Up again after a stop. */
+  /** A copy in which the node is up again after a stop of its roles. */
   SupervisorState again() {
     return new SupervisorState(
         limits,

@@ -78,7 +78,7 @@ public record OrderReader(StatusState status, NodeName self) {
   /** Whether a node holds more of a resource after an order. Fence devices do not count. */
   public static boolean activates(Order order) {
     Element operation = order.operation();
-    return (taskOf(operation).bringsUp() || taskOf(operation).migrates())
+    return taskOf(operation).activates()
         && operation.children("primitive").stream()
             .noneMatch(primitive -> StatusHistories.agentOf(primitive).isFenceDevice());
   }

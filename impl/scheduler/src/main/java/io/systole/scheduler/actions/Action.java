@@ -1,6 +1,7 @@
 package io.systole.scheduler.actions;
 
 import com.google.common.collect.ImmutableMap;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.Map;
@@ -8,15 +9,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that might be done. Whether it is needed and possible may still change by way of other
- * actions: that is for the next phase, which keeps its own account. Only this package's rules
- * change one.
+ * An action that a plan might need. Other actions may still make it required or unrunnable: the
+ * ordering phase decides that, with its own flags. Only this package changes an action.
  */
 public final class Action {
 
   final int index;
   final @Nullable Resource resource;
-  final String task;
+  final Task task;
   final long interval;
   final Name name;
   @Nullable Node node;
@@ -34,57 +34,71 @@ public final class Action {
   int priority;
   Resource.Requires needs = Resource.Requires.NOTHING;
   ActionReason reason = ActionReason.Simple.NONE;
-  String configuredTask = "";
+  String configuredOperation = "";
   private ImmutableMap<String, String> meta = ImmutableMap.of();
 
   /** Names an action. */
   public static final class Name {
     private final @Nullable Resource resource;
-    private final String task;
+    private final String operation;
     private final long interval;
     private final boolean usual;
 
-    /** The usual one is made on demand: most actions never come into a graph. */
+    /** The default key is built on demand, since most actions never enter a graph. */
     private @Nullable String key;
 
-    /** A name with a key of its own, or with the usual one for null. */
-    public Name(@Nullable Resource resource, String task, long interval, @Nullable String key) {
+    /** Creates a name with the given key, or with the default key if {@code key} is null. */
+    public Name(@Nullable Resource resource, Task task, long interval, @Nullable String key) {
+      this(resource, task.word(), interval, key);
+    }
+
+    private Name(
+        @Nullable Resource resource, String operation, long interval, @Nullable String key) {
       this.resource = resource;
-      this.task = task;
+      this.operation = operation;
       this.interval = interval;
       this.usual = key == null;
       this.key = key;
     }
 
-    public static Name of(Resource resource, String task, long interval) {
+    public static Name of(Resource resource, Task task, long interval) {
       return new Name(resource, task, interval, null);
     }
 
-    public static Name point(String task, String key) {
-      return new Name(null, task, 0, key);
+    /** The name of a configured operation, which need not be a known task. */
+    public static Name of(Resource resource, String operation, long interval) {
+      return new Name(resource, operation, interval, null);
+    }
+
+    public static Name point(Task task, String key) {
+      return point(task.word(), key);
+    }
+
+    public static Name point(String operation, String key) {
+      return new Name(null, operation, 0, key);
     }
 
     public @Nullable Resource resource() {
       return resource;
     }
 
-    public String task() {
-      return task;
+    public String operation() {
+      return operation;
     }
 
     long interval() {
       return interval;
     }
 
-    /** Unique on its node: {@code RESOURCE_TASK_INTERVAL}, or the name of a point in time. */
+    /** Unique per node: {@code RESOURCE_TASK_INTERVAL}, or the name of a pseudo-action. */
     String key() {
       if (key == null) {
-        key = Objects.requireNonNull(resource).id() + "_" + task + "_" + interval;
+        key = Objects.requireNonNull(resource).id() + "_" + operation + "_" + interval;
       }
       return key;
     }
 
-    /** Of two names of one resource, task and interval: the first, if both have the usual key. */
+    /** Returns this name if both names have the default key, and else the other name. */
     Name sharedWith(Name other) {
       return usual && other.usual ? this : other;
     }
@@ -94,13 +108,13 @@ public final class Action {
     this.index = index;
     this.place = index;
     this.resource = name.resource();
-    this.task = name.task();
+    this.task = Task.of(name.operation());
     this.interval = name.interval();
     this.name = name;
     this.node = node;
   }
 
-  /** An action that is known whole when it is made. */
+  /** Creates an action whose meta-attributes and priority are known already. */
   public Action(int index, Name name, @Nullable Node node, Map<String, String> meta, int priority) {
     this(index, name, node);
     this.meta = ImmutableMap.copyOf(meta);
@@ -111,7 +125,7 @@ public final class Action {
     return index;
   }
 
-  /** Its place among its resource's actions in a graph, where the greatest comes first. */
+  /** The sort position among the resource's actions in a graph. The greatest comes first. */
   public int place() {
     return place;
   }
@@ -124,35 +138,40 @@ public final class Action {
     return node;
   }
 
-  public String task() {
+  public Task task() {
     return task;
   }
 
-  public boolean is(String otherTask) {
-    return task.equals(otherTask);
+  /** The name in the graph. Unlike {@link #task}, it also distinguishes custom operations. */
+  public String operation() {
+    return name.operation();
+  }
+
+  public boolean is(Task otherTask) {
+    return task == otherTask;
   }
 
   public boolean isProbe() {
-    return is("monitor") && interval == 0;
+    return is(Task.MONITOR) && interval == 0;
   }
 
   public boolean activates() {
-    return is("start") || is("promote");
+    return task.bringsUp();
   }
 
   public boolean takesDown() {
-    return is("stop") || is("demote");
+    return task.takesDown();
   }
 
-  /** Whether it fences a node. An unfencing does not. */
+  /** Whether the action fences a node. An unfencing does not count. */
   public boolean isFencing() {
-    return is("stonith") && !"on".equals(meta.get("stonith_action"));
+    return is(Task.FENCE) && !"on".equals(meta.get("stonith_action"));
   }
 
-  /** Whether a controller or the fencer does it, and no executor. */
+  /** Whether a controller or the fencer performs the action, instead of an executor. */
   public boolean isClusterEvent() {
     return switch (task) {
-      case "stonith", "do_shutdown", "clear_failcount", "probe_complete", "lrm_delete" -> true;
+      case FENCE, SHUTDOWN, CLEAR_FAIL_COUNT, PROBES_DONE, DELETE_HISTORY -> true;
       default -> false;
     };
   }
@@ -165,27 +184,27 @@ public final class Action {
     return name.key();
   }
 
-  /** Whether nothing (yet) asks for it. */
+  /** Whether nothing requires the action so far. */
   public boolean optional() {
     return optional;
   }
 
-  /** Whether nothing (yet) stands against it. */
+  /** Whether nothing blocks the action so far. */
   public boolean runnable() {
     return runnable;
   }
 
-  /** Whether it is a point in time and no work for anybody. */
+  /** Whether this is a pseudo-action: a point in time, for which nothing is executed. */
   public boolean pseudo() {
     return pseudo;
   }
 
-  /** Whether no ordering can make it needed. */
+  /** Whether the action stays optional, whatever its orderings require. */
   public boolean cancelled() {
     return cancelled;
   }
 
-  /** Whether it is in the graph even if nothing asks for it. */
+  /** Whether the action is in the graph even if it is optional. */
   public boolean shownAlways() {
     return shownAlways;
   }
@@ -194,17 +213,17 @@ public final class Action {
     return onCoordinator;
   }
 
-  /** Whether it can be part of a live migration. */
+  /** Whether the action can be part of a live migration. */
   public boolean migratable() {
     return migratable;
   }
 
-  /** Whether it clears away what a migration left behind, which is no reason to stop the rest. */
+  /** Whether this stop only cleans up after a migration, and so causes no restart. */
   public boolean abortsMigration() {
     return abortsMigration;
   }
 
-  /** For a point in time: how many of the actions before it must be possible; 0 for others. */
+  /** The number of preceding actions that must be runnable for this pseudo-action, or 0. */
   public int neededBefore() {
     return neededBefore;
   }
@@ -213,14 +232,14 @@ public final class Action {
     return priority;
   }
 
-  /** Why it is done, as far as that is known before the actions are ordered. */
+  /** The reason for the action, as far as it is known before the ordering phase. */
   public ActionReason reason() {
     return reason;
   }
 
-  /** The task whose options it is given, or the empty string. */
-  public String configuredTask() {
-    return configuredTask;
+  /** The configured operation whose options the action receives, or the empty string. */
+  public String configuredOperation() {
+    return configuredOperation;
   }
 
   /**

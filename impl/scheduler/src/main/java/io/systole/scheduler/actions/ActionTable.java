@@ -1,6 +1,7 @@
 package io.systole.scheduler.actions;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ public final class ActionTable {
 
   private final List<Action> all = new ArrayList<>();
 
-  /** By the resource's index: the first of its tasks. */
+  /** By resource index: the head of the linked list of the resource's tasks. */
   private final @Nullable TaskActions[] byResource;
 
   private final Map<String, Action> points = new LinkedHashMap<>();
@@ -40,20 +41,21 @@ public final class ActionTable {
       points.put(name.key(), action);
     } else {
       others.add(action);
-      if (node != null && name.task().equals("stop")) {
+      if (node != null && action.is(Task.STOP)) {
         stopsOn.get(node.index()).add(action);
       }
     }
     return action;
   }
 
-  /** The actions of that name, on whatever nodes; none yet if it is new. */
+  /** The actions with this name on all nodes. Creates an empty entry for a new name. */
   private TaskActions of(Action.Name name, Resource resource) {
     TaskActions known = find(name, resource);
     if (known != null) {
       return known;
     }
-    TaskActions actions = new TaskActions(TaskActions.task(name, resource), name.interval(), nodes);
+    TaskActions actions =
+        new TaskActions(TaskActions.lookupKey(name, resource), name.interval(), nodes);
     TaskActions last = byResource[resource.index()];
     if (last == null) {
       byResource[resource.index()] = actions;
@@ -66,12 +68,12 @@ public final class ActionTable {
     return actions;
   }
 
-  /** A resource has few tasks, so that none is found faster than by looking at each. */
-  private @Nullable TaskActions find(Resource resource, String task, long interval) {
+  /** A resource has few tasks, so a linear search is fastest. */
+  private @Nullable TaskActions find(Resource resource, String lookupKey, long interval) {
     for (TaskActions actions = byResource[resource.index()];
         actions != null;
         actions = actions.next) {
-      if (actions.are(task, interval)) {
+      if (actions.are(lookupKey, interval)) {
         return actions;
       }
     }
@@ -80,7 +82,7 @@ public final class ActionTable {
 
   /** The actions of that name, on whatever nodes. */
   @Nullable TaskActions find(Action.Name name, Resource resource) {
-    return find(resource, TaskActions.task(name, resource), name.interval());
+    return find(resource, TaskActions.lookupKey(name, resource), name.interval());
   }
 
   public List<Action> all() {
@@ -88,8 +90,13 @@ public final class ActionTable {
   }
 
   /** The actions of a resource for a task, on whatever nodes. */
-  public List<Action> of(Resource resource, String task, long interval) {
-    TaskActions found = find(resource, task, interval);
+  public List<Action> of(Resource resource, Task task, long interval) {
+    return of(resource, task.word(), interval);
+  }
+
+  /** The actions of a resource for a custom operation, or for the key of a notification. */
+  public List<Action> of(Resource resource, String lookupKey, long interval) {
+    TaskActions found = find(resource, lookupKey, interval);
     return found == null ? ImmutableList.of() : found.all();
   }
 
@@ -105,9 +112,13 @@ public final class ActionTable {
   }
 
   /** The first action of a resource for a task, on a node if one is given. */
+  public @Nullable Action first(Resource resource, Task task, long interval, @Nullable Node node) {
+    return first(resource, task.word(), interval, node);
+  }
+
   public @Nullable Action first(
-      Resource resource, String task, long interval, @Nullable Node node) {
-    TaskActions found = find(resource, task, interval);
+      Resource resource, String lookupKey, long interval, @Nullable Node node) {
+    TaskActions found = find(resource, lookupKey, interval);
     return found == null ? null : found.first(node);
   }
 
@@ -116,7 +127,7 @@ public final class ActionTable {
     return points.get(key);
   }
 
-  /** The action that fences a node in that way; {@code on} unfences it. */
+  /** The fencing of a node with the fence action {@code how}; {@code on} unfences. */
   public @Nullable Action fencing(Node node, String how) {
     return point(fencingKey(node, how));
   }

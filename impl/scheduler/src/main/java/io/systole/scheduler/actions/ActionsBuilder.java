@@ -4,6 +4,7 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
+import io.systole.kernel.Task;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.preferences.Relation;
@@ -27,11 +28,11 @@ final class ActionsBuilder {
   final Preferences preferences;
   final Assignment assignment;
   final ActionTable table;
-  final List<Order> orders = new ArrayList<>();
+  final List<Ordering> orderings = new ArrayList<>();
   final Role[] nextRoles;
   final boolean[] startPending;
 
-  /** The copies that need a restart for their changed parameters. */
+  /** The nodes on which each resource needs a restart for its changed parameters. */
   final SetMultimap<Resource, Node> outdated = HashMultimap.create();
 
   /** The roles that primitives keep because their promotion or demotion is blocked. */
@@ -40,7 +41,7 @@ final class ActionsBuilder {
   /** The roles in which primitives go on running because their stop is blocked. */
   final Map<Resource, Role> unstoppable = new LinkedHashMap<>();
 
-  /** How the nodes will be, as far as it is known by now. */
+  /** The future conditions of the nodes, as far as they are known by now. */
   NodeConditions conditions;
 
   /** The instances of each probed clone, sorted by number. */
@@ -67,7 +68,7 @@ final class ActionsBuilder {
     }
   }
 
-  /** Without quorum a promoted instance may have to step down. */
+  /** Without quorum, a promoted instance may have to be demoted. */
   private Role withoutQuorum(Resource resource, Role next) {
     boolean stepsDown =
         demotes()
@@ -86,7 +87,7 @@ final class ActionsBuilder {
     return byNumber.getOrDefault(resource, assignment.children(resource));
   }
 
-  /** The instances of a clone, which go by number from now on. */
+  /** The instances of a clone, sorted by number. The clone's children keep this order. */
   List<Resource> numbered(Resource clone) {
     return byNumber.computeIfAbsent(
         clone,
@@ -105,18 +106,18 @@ final class ActionsBuilder {
 
   // Orderings
 
-  void order(Order.End first, Order.End then, Relation... relations) {
-    orders.add(new Order(first, then, Order.bits(relations)));
+  void order(Ordering.End first, Ordering.End then, Relation... relations) {
+    orderings.add(new Ordering(first, then, Ordering.bits(relations)));
   }
 
-  void order(Resource first, String firstTask, Resource then, String thenTask, int flags) {
-    orders.add(
-        new Order(Order.End.of(first, firstTask, 0), Order.End.of(then, thenTask, 0), flags));
+  void order(Resource first, Task firstTask, Resource then, Task thenTask, int flags) {
+    orderings.add(
+        new Ordering(Ordering.End.of(first, firstTask), Ordering.End.of(then, thenTask), flags));
   }
 
   // Actions
 
-  /** The action of that name on the node, made if it is not there, and needed unless optional. */
+  /** Finds or creates the action with this name on the node, and requires it unless optional. */
   Action action(Action.Name name, @Nullable Node node, boolean optional) {
     Action action = find(name, node);
     if (action == null) {
@@ -155,14 +156,14 @@ final class ActionsBuilder {
     if (resource == null) {
       return;
     }
-    action.onCoordinator = action.is("lrm_delete");
-    action.configuredTask = action.task;
-    if (action.is("start") || action.is("promote")) {
+    action.onCoordinator = action.is(Task.DELETE_HISTORY);
+    action.configuredOperation = action.operation();
+    if (action.is(Task.START) || action.is(Task.PROMOTE)) {
       action.needs = resource.requires();
     }
   }
 
-  /** Whether the action's place and the quorum allow it. */
+  /** Decides from the action's node and from the quorum whether the action is runnable. */
   private void judge(Action action, Resource resource) {
     if (action.pseudo) {
       return;
@@ -194,7 +195,7 @@ final class ActionsBuilder {
       return true;
     }
     Options.NoQuorumPolicy policy = cluster.noQuorumPolicy();
-    // It was active in this part of the cluster until its restart began.
+    // A resource that is owed a start was active in this partition until its restart began.
     boolean owed = preferences.duties().isOwedMore(resource);
     return switch (policy) {
       case STOP -> false;
@@ -207,12 +208,12 @@ final class ActionsBuilder {
     };
   }
 
-  Action action(Resource resource, String task, @Nullable Node node, boolean optional) {
+  Action action(Resource resource, Task task, @Nullable Node node, boolean optional) {
     return action(Action.Name.of(resource, task, 0), node, optional);
   }
 
-  /** A point in time in the life of a collective resource. */
-  Action point(Resource resource, String task, boolean optional, boolean runnable) {
+  /** A pseudo-action of a collective resource, such as the end of its start. */
+  Action point(Resource resource, Task task, boolean optional, boolean runnable) {
     Action action = action(resource, task, null, optional);
     action.pseudo = true;
     if (runnable) {

@@ -4,11 +4,12 @@ import static io.systole.scheduler.preferences.Relation.IF_ON_SAME_NODE;
 import static io.systole.scheduler.preferences.Relation.NESTED_REMOTE_PROBE;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 
-/** Looks for a bundle's replicas, and for what runs in each on that replica alone. */
+/** Probes a bundle's replicas. The resource inside a replica is probed only in that replica. */
 final class BundleProbes {
 
   private final ActionsBuilder actions;
@@ -37,25 +38,27 @@ final class BundleProbes {
       oneAtMost(bundle, replica);
     }
     if (connection != null && probes.addPrimitive(connection, node)) {
-      Action probe = actions.table.first(connection, "monitor", 0, node);
+      Action probe = actions.table.first(connection, Task.MONITOR, 0, node);
       if (probe != null) {
         // The container's location is known only after its start.
         actions.order(
-            Order.End.of(replica.container(), "start_0"), Order.End.of(probe), NESTED_REMOTE_PROBE);
+            Ordering.End.of(replica.container(), Task.START),
+            Ordering.End.of(probe),
+            NESTED_REMOTE_PROBE);
       }
     }
   }
 
-  /** No replica is started where it is not known yet whether another one runs. */
+  /** No replica starts on a node before the probes show whether another replica runs there. */
   private void oneAtMost(Resource bundle, Replica replica) {
     for (Replica other : bundle.replicas()) {
       if (other.container() != replica.container()) {
         actions.order(
             replica.container(),
-            "monitor",
+            Task.MONITOR,
             other.container(),
-            "start",
-            Order.bits(ORDERED, IF_ON_SAME_NODE));
+            Task.START,
+            Ordering.bits(ORDERED, IF_ON_SAME_NODE));
       }
     }
   }

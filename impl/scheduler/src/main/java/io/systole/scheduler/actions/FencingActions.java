@@ -4,6 +4,7 @@ import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
 import io.systole.cib.options.ClusterOption;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
@@ -11,19 +12,19 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Fences nodes that cannot be trusted, and lets nodes go that want to. */
+/** Adds the fencings of unclean nodes, and the shutdowns of nodes that have asked to leave. */
 final class FencingActions {
 
   private final ActionsBuilder actions;
   private final Unfencing unfencing;
-  private final FencingOrders orders;
+  private final FencingOrderings orderings;
   private final GuestFencing guests;
 
   FencingActions(ActionsBuilder actions) {
     this.actions = actions;
     this.unfencing = new Unfencing(actions);
-    this.orders = new FencingOrders(actions);
-    this.guests = new GuestFencing(actions, orders);
+    this.orderings = new FencingOrderings(actions);
+    this.guests = new GuestFencing(actions, orderings);
   }
 
   void add() {
@@ -72,9 +73,9 @@ final class FencingActions {
     fencings.add(fencing);
   }
 
-  /** The coordinator goes last, so that it need not be chosen anew time and again. */
+  /** The DC is fenced or shut down last, which avoids repeated elections. */
   private void last(Action coordinator, List<Action> fencings, List<Action> shutdowns) {
-    if (coordinator.is("do_shutdown")) {
+    if (coordinator.is(Task.SHUTDOWN)) {
       shutdowns.forEach(s -> order(s, coordinator));
     }
     if (concurrent()) {
@@ -85,7 +86,7 @@ final class FencingActions {
   }
 
   private void order(Action first, Action then) {
-    actions.order(Order.End.only(first), Order.End.only(then), ORDERED);
+    actions.order(Ordering.End.only(first), Ordering.End.only(then), ORDERED);
   }
 
   // Fencing
@@ -96,19 +97,19 @@ final class FencingActions {
     fencing.optional = false;
     Node.FenceReason reason = actions.conditions.fenceReason(node);
     if (!node.fenceReasons().isEmpty() || !node.running().isEmpty()) {
-      // That it must be fenced was known before any probe was thought of, and of members before
-      // that of the nodes that are reached through them.
+      // Sort this fencing as if it had been created before all probes, and the fencings of cluster
+      // nodes before those of remote nodes.
       int all = actions.cluster.nodes().size();
       fencing.place = node.index() - (node.isMember() ? 2 * all : all);
     }
     fencing.reason = new ActionReason.Described(reason == null ? "node is unclean" : reason.text());
     addDelay(node, fencing);
-    orders.add(node, fencing);
+    orderings.add(node, fencing);
     return fencing;
   }
 
   /**
-   * A held node that still fails as a member is not rebooted again. Each probe that fails there
+   * A node that was fenced too often and still fails is not rebooted again. Each failed probe there
    * counts as a second copy, so each return would stop the resources on the healthy nodes.
    */
   private boolean staysOff(Node node) {
@@ -138,7 +139,7 @@ final class FencingActions {
 
   private Action shutDown(Node node) {
     Action shutdown =
-        actions.action(Action.Name.point("do_shutdown", "do_shutdown-" + node.name()), node, false);
+        actions.action(Action.Name.point(Task.SHUTDOWN, "do_shutdown-" + node.name()), node, false);
     for (Action stop : actions.table.stopsOn(node)) {
       Resource resource = stop.resource;
       if (resource == null || !mustStop(resource, node)) {
@@ -146,7 +147,7 @@ final class FencingActions {
       }
       stop.optional = false;
       actions.order(
-          Order.End.only(stop), Order.End.only(shutdown), ORDERED, UNRUNNABLE_FIRST_BLOCKS);
+          Ordering.End.only(stop), Ordering.End.only(shutdown), ORDERED, UNRUNNABLE_FIRST_BLOCKS);
     }
     shutdown.addMeta("op_no_wait", "true");
     return shutdown;

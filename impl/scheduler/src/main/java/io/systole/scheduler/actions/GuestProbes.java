@@ -2,11 +2,12 @@ package io.systole.scheduler.actions;
 
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 
-/** Whether a guest node has to be asked what runs there: what is in a container ends with it. */
+/** Decides whether a guest node has to be probed. Its resources end when its container stops. */
 final class GuestProbes {
 
   private final ActionsBuilder actions;
@@ -16,8 +17,8 @@ final class GuestProbes {
   }
 
   /**
-   * Whether the resource is to be looked for. Where the container stops first, the resource's start
-   * has to wait for that instead.
+   * Whether the resource has to be probed on the node. If the container stops first, the resource's
+   * start waits for that stop instead.
    */
   boolean needed(Resource resource, Node node) {
     Resource connection = node.isGuest() ? node.connection() : null;
@@ -32,7 +33,7 @@ final class GuestProbes {
     if (stops(container, node)) {
       // A deleted guest has lost its bans, and its claims show what it holds.
       if (!(container.orphan() && actions.cluster.isForLivePlan())) {
-        actions.order(container, "stop", resource.top(), "start", Order.bits(ORDERED));
+        actions.order(container, Task.STOP, resource.top(), Task.START, Ordering.bits(ORDERED));
       }
 
       return false;
@@ -40,11 +41,11 @@ final class GuestProbes {
     return true;
   }
 
-  /** A container of which nothing is known may turn out to run, with the resource in it. */
+  /** A container that has not been probed may turn out to run, with the resource in it. */
   private void awaitProbe(Resource container, Resource resource) {
     Node host = actions.assignment.node(container);
     if (host != null && !container.status().knownOn(host)) {
-      actions.order(container, "monitor", resource.top(), "start", Order.bits(ORDERED));
+      actions.order(container, Task.MONITOR, resource.top(), Task.START, Ordering.bits(ORDERED));
     }
   }
 

@@ -10,6 +10,7 @@ import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ActiveSpan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
@@ -53,8 +54,8 @@ final class HistoryChecks {
       }
     }
     for (ClusterState.Whereabouts old : actions.cluster.clearedHistories()) {
-      Action delete = actions.action(old.resource(), "lrm_delete", old.node(), false);
-      // It changes nothing that runs, so that nothing follows if it fails.
+      Action delete = actions.action(old.resource(), Task.DELETE_HISTORY, old.node(), false);
+      // The deletion affects nothing that runs, so its failure is ignored.
       delete.addMeta("on-fail", "ignore");
     }
     // The history of a node that was unreachable may be out of date.
@@ -82,25 +83,25 @@ final class HistoryChecks {
   /** The demotion of an instance that has to restart gets the parameters of its start. */
   void markOutdatedDemotions() {
     actions.outdated.forEach((resource, node) ->
-        actions.table.of(resource, "demote", 0).stream()
+        actions.table.of(resource, Task.DEMOTE, 0).stream()
             .filter(demote -> demote.node == node)
             .forEach(demote -> demote.addMeta(LedgerMarks.AS_STARTED, "true")));
   }
 
   /**
-   * The history has only the last call. A promotion before a reload would hide that the reload is
-   * due. A reload is recorded as the call that led to the role, and would hide an owed demotion.
+   * The history keeps only the last call. A promotion before a reload would hide that the reload is
+   * due. A reload is recorded as a start or promotion, and would hide an owed demotion.
    */
   void orderReloads() {
     for (Action reload : reloads) {
       Resource resource = requireNonNull(reload.resource);
-      for (Action demote : actions.table.of(resource, "demote", 0)) {
+      for (Action demote : actions.table.of(resource, Task.DEMOTE, 0)) {
         if (demote.node == reload.node) {
           demote.addMeta(LedgerMarks.AS_STARTED, "true");
-          actions.order(Order.End.only(demote), Order.End.only(reload), ORDERED);
+          actions.order(Ordering.End.only(demote), Ordering.End.only(reload), ORDERED);
         }
       }
-      actions.order(Order.End.only(reload), Order.End.of(resource, "promote_0"), ORDERED);
+      actions.order(Ordering.End.only(reload), Ordering.End.of(resource, Task.PROMOTE), ORDERED);
     }
   }
 
@@ -133,14 +134,15 @@ final class HistoryChecks {
       ResourceStatus status = resource.status();
       status.histories().forEach((node, history) -> noteRecurring(resource, node, history));
       for (Node node : status.mustStopOn()) {
-        // The failure of a resource in a container asks for this until that resource has started.
-        actions.action(resource, "stop", node, actions.preferences.duties().hasStarted(resource));
+        // A failure inside a container requires this stop until the failed resource has started.
+        actions.action(
+            resource, Task.STOP, node, actions.preferences.duties().hasStarted(resource));
       }
       for (Node node : status.mayStopOn()) {
-        actions.action(resource, "stop", node, true);
+        actions.action(resource, Task.STOP, node, true);
       }
       for (Node node : status.mustDemoteOn()) {
-        actions.action(resource, "demote", node, false);
+        actions.action(resource, Task.DEMOTE, node, false);
       }
     }
   }
@@ -152,8 +154,8 @@ final class HistoryChecks {
       }
       Action action =
           actions.action(
-              Action.Name.of(resource, entry.task(), entry.intervalMillis()), node, true);
-      // It would fail if it began anew with a connection while its resource stops.
+              Action.Name.of(resource, entry.operation(), entry.intervalMillis()), node, true);
+      // A monitor that restarts with a connection would fail while its resource stops.
       action.runnable &= !resource.orphan() && actions.assignment.node(resource) != null;
       action.reschedule |= resource.status().isExpiredMonitor(node, entry.id());
     }
@@ -165,7 +167,7 @@ final class HistoryChecks {
         || (actions.cluster.isForLivePlan() && history.recorded().isSuperseded(entry));
   }
 
-  /** Now that it is known where containers will be. */
+  /** Checks the failures whose parameters depend on where containers are assigned. */
   private void checkUnresolvedFailures() {
     for (ClusterState.UnresolvedFailure failure : actions.cluster.unresolvedFailures()) {
       Digests.Change change = digests.compare(failure.resource(), failure.node(), failure.entry());
@@ -175,18 +177,18 @@ final class HistoryChecks {
     }
   }
 
-  /** How often something failed that is no longer configured is of no interest any more. */
+  /** Clears the fail counts of a resource that is no longer configured. */
   private void clearFailCounts(Resource removed) {
     for (Node node : actions.cluster.nodes()) {
       if (actions.cluster.failCounts().effective(removed, node) > 0) {
         clearFailCount(removed, node, "it is orphaned");
-        actions.order(removed, "clear_failcount", removed, "stop", Order.bits(ORDERED));
+        actions.order(removed, Task.CLEAR_FAIL_COUNT, removed, Task.STOP, Ordering.bits(ORDERED));
       }
     }
   }
 
   private void clearFailCount(Resource resource, Node node, String reason) {
-    Action clear = actions.action(resource, "clear_failcount", node, false);
+    Action clear = actions.action(resource, Task.CLEAR_FAIL_COUNT, node, false);
     clear.addMeta("op_no_wait", "true");
     clear.reason = new ActionReason.Described(reason);
   }
@@ -206,7 +208,7 @@ final class HistoryChecks {
     boolean sameAgent = resource.agent().equals(history.recorded().agent());
     if (!sameAgent) {
       if (active) {
-        actions.action(resource, "stop", node, false);
+        actions.action(resource, Task.STOP, node, false);
         actions.startPending[resource.index()] = true;
       }
       unfencing.deviceChanged(resource, node, Unfencing.DEFINITION_CHANGED);
@@ -251,7 +253,8 @@ final class HistoryChecks {
   }
 
   private boolean isPaused(Resource resource, HistoryEntry entry) {
-    Operation operation = OperationMeta.find(resource, entry.task(), entry.intervalMillis(), false);
+    Operation operation =
+        OperationMeta.find(resource, entry.operation(), entry.intervalMillis(), false);
     return operation != null && metas.isPaused(resource, operation);
   }
 
@@ -261,10 +264,10 @@ final class HistoryChecks {
     return !recorded.isEmpty()
         && !entry.isLastFailure()
         && Values.integer(recorded, 0)
-            != metas.policy(resource, entry.task(), entry.intervalMillis()).tolerated();
+            != metas.policy(resource, entry.operation(), entry.intervalMillis()).tolerated();
   }
 
-  /** Such a monitor would report its failure again at once, and each plan would clear it. */
+  /** Whether an unchanged monitor has failed. It would fail again after each clearing. */
   private boolean failsAsDefined(Resource resource, Node node, ResourceStatus.History history) {
     return actions.cluster.isForLivePlan()
         && history.entries().stream()
@@ -274,25 +277,26 @@ final class HistoryChecks {
                     && digests.compare(resource, node, entry) == Digests.Change.SAME);
   }
 
-  private boolean defines(String task) {
+  private boolean defines(Task task) {
     return switch (task) {
-      case "monitor", "start", "promote", "migrate_from" -> true;
-      case "demote" -> actions.cluster.isForLivePlan();
+      case MONITOR, START, PROMOTE, MIGRATE_FROM -> true;
+      case DEMOTE -> actions.cluster.isForLivePlan();
       default -> false;
     };
   }
 
   private void cancel(Resource resource, Node node, HistoryEntry entry) {
-    Action cancel = Cancellation.add(actions, resource, entry.task(), entry.intervalMillis(), node);
-    // Its stop ends the monitors of what has no node.
+    Action cancel =
+        Cancellation.add(actions, resource, entry.operation(), entry.intervalMillis(), node);
+    // A resource without a node is stopped, which ends its monitors anyway.
     cancel.runnable &= actions.assignment.node(resource) != null;
     cancel.addMeta("call_id", Integer.toString(entry.callId()));
-    actions.order(Order.End.of(resource, "stop_0"), Order.End.of(cancel), ORDERED);
+    actions.order(Ordering.End.of(resource, Task.STOP), Ordering.End.of(cancel), ORDERED);
     if (actions.cluster.isForLivePlan()) {
-      // That would erase the entries from which a new plan knows of the monitor.
+      // Clearing the fail count would erase the entries that show the monitor to a new plan.
       actions.order(
-          Order.End.only(cancel),
-          Order.End.of(resource, "clear_failcount", 0),
+          Ordering.End.only(cancel),
+          Ordering.End.of(resource, Task.CLEAR_FAIL_COUNT),
           ORDERED,
           IF_ON_SAME_NODE);
     }
@@ -300,10 +304,10 @@ final class HistoryChecks {
 
   private static boolean isGone(Resource resource, HistoryEntry entry) {
     return entry.intervalMillis() > 0
-        && OperationMeta.find(resource, entry.task(), entry.intervalMillis(), false) == null;
+        && OperationMeta.find(resource, entry.operation(), entry.intervalMillis(), false) == null;
   }
 
-  /** Whether the operation is not defined as it was when it ran. */
+  /** Whether the operation's definition has changed since it ran. Adds the resulting actions. */
   private boolean checkDefinition(Resource resource, Node node, HistoryEntry entry) {
     boolean recurring = entry.intervalMillis() > 0;
     if (isGone(resource, entry)) {
@@ -345,7 +349,9 @@ final class HistoryChecks {
    */
   private static Action.Name name(Resource resource, HistoryEntry entry) {
     return Action.Name.of(
-        resource, entry.intervalMillis() > 0 ? entry.task() : "start", entry.intervalMillis());
+        resource,
+        entry.intervalMillis() > 0 ? entry.operation() : Task.START.word(),
+        entry.intervalMillis());
   }
 
   private void reload(Resource resource, Node node) {
@@ -356,25 +362,25 @@ final class HistoryChecks {
       return;
     }
     if (actions.startPending[resource.index()]) {
-      actions.action(resource, "stop", node, false);
+      actions.action(resource, Task.STOP, node, false);
       return;
     }
-    Action reload = actions.action(resource, "reload-agent", node, false);
+    Action reload = actions.action(resource, Task.RELOAD_AGENT, node, false);
     reload.reason = ActionReason.Simple.DEFINITION_CHANGED;
-    Order.End first = Order.End.only(reload);
+    Ordering.End first = Ordering.End.only(reload);
     if (actions.cluster.isForLivePlan()
         && node != actions.assignment.node(resource)
         && new MigrationActions(actions).possible(resource, node)) {
       // A migration takes the old parameters along.
-      actions.order(first, Order.End.of(resource, "migrate_to", 0), ORDERED);
-      actions.order(first, Order.End.of(resource, "stop_0"), ORDERED);
+      actions.order(first, Ordering.End.of(resource, Task.MIGRATE_TO), ORDERED);
+      actions.order(first, Ordering.End.of(resource, Task.STOP), ORDERED);
     } else {
-      actions.order(first, Order.End.of(resource, "stop_0"), ORDERED, THEN_CANCELS_FIRST);
+      actions.order(first, Ordering.End.of(resource, Task.STOP), ORDERED, THEN_CANCELS_FIRST);
     }
     if (actions.cluster.isForLivePlan()) {
       reloads.add(reload);
     } else {
-      actions.order(first, Order.End.of(resource, "demote_0"), ORDERED, THEN_CANCELS_FIRST);
+      actions.order(first, Ordering.End.of(resource, Task.DEMOTE), ORDERED, THEN_CANCELS_FIRST);
     }
   }
 }

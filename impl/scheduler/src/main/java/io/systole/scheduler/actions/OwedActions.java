@@ -1,6 +1,7 @@
 package io.systole.scheduler.actions;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
@@ -15,38 +16,40 @@ import java.util.stream.Stream;
  */
 record OwedActions(ActionsBuilder actions) {
 
-  /** The points of a group or clone through which orderings pass from stop to stop. */
+  /** The pseudo-actions of a group or clone through which orderings pass from stop to stop. */
   private static final ImmutableList<String> STOP_POINTS =
-      ImmutableList.of("stop", "stopped", "post_notify_stopped", "confirmed-post_notify_stopped");
+      ImmutableList.of(
+          Task.STOP.word(),
+          Task.STOPPED.word(),
+          "post_notify_stopped",
+          "confirmed-post_notify_stopped");
 
   /** Adds the steps whose reason an earlier step has removed. */
   void addUnshown() {
     for (Duties.Step step : actions.preferences.duties().unshown()) {
       Resource resource = step.resource();
       if (actions.assignment.managed(resource)) {
-        actions.action(resource, step.task().word(), step.node(), false).reason =
+        actions.action(resource, Task.of(step.task().word()), step.node(), false).reason =
             ActionReason.Simple.OWED;
-        actions.order(resource, "demote", resource, "stop", Order.bits(Relation.ORDERED));
+        actions.order(resource, Task.DEMOTE, resource, Task.STOP, Ordering.bits(Relation.ORDERED));
       }
     }
   }
 
-  /**
-   * The stop of a fenced resource keeps its place between those of its dependents and its bases.
-   */
+  /** Adds a pseudo-stop for each fenced resource, to keep the orderings that pass through it. */
   void addFenced() {
     for (Duties.Step step : actions.preferences.duties().fenced()) {
-      if (actions.table.first(step.resource(), "stop", 0, step.node()) != null) {
+      if (actions.table.first(step.resource(), Task.STOP, 0, step.node()) != null) {
         continue;
       }
-      Action stop = actions.action(step.resource(), "stop", step.node(), true);
+      Action stop = actions.action(step.resource(), Task.STOP, step.node(), true);
       stop.pseudo = true;
       stop.runnable = true;
       stop.shownAlways = true;
       stop.cancelled = true;
       for (Resource above = step.resource().parent(); above != null; above = above.parent()) {
-        for (String task : STOP_POINTS) {
-          actions.table.of(above, task, 0).forEach(point -> point.shownAlways = true);
+        for (String key : STOP_POINTS) {
+          actions.table.of(above, key, 0).forEach(point -> point.shownAlways = true);
         }
       }
     }
@@ -54,7 +57,7 @@ record OwedActions(ActionsBuilder actions) {
 
   void blockWithheld() {
     for (Resource resource : actions.assignment.withheld()) {
-      for (Action start : actions.table.of(resource, "start", 0)) {
+      for (Action start : actions.table.of(resource, Task.START, 0)) {
         start.runnable = false;
         start.reason = new ActionReason.Described("a recovery that has begun has to end first");
       }
@@ -62,8 +65,8 @@ record OwedActions(ActionsBuilder actions) {
   }
 
   /**
-   * No ordering restarts a resource that the plan may not touch, and so none of its dependents. If
-   * its start or promotion has failed, they cannot rely on that role.
+   * No ordering restarts an unmanaged resource, or its dependents through it. If its start or
+   * promotion has failed, the dependents cannot rely on that role.
    */
   void cancelUnmanaged() {
     for (Action action : actions.table.all()) {
@@ -73,7 +76,7 @@ record OwedActions(ActionsBuilder actions) {
           && action.optional
           && !actions.assignment.managed(resource)) {
         action.cancelled = action.activates();
-        Role role = action.is("promote") ? Role.PROMOTED : Role.STARTED;
+        Role role = action.is(Task.PROMOTE) ? Role.PROMOTED : Role.STARTED;
         if (action.activates() && (resource.status().mayLack(role) || isUnproven(resource))) {
           action.runnable = false;
         }
@@ -82,8 +85,8 @@ record OwedActions(ActionsBuilder actions) {
   }
 
   /**
-   * A clean-up replaces a failed start by a failed probe. That is no ground to start a dependent,
-   * and none to stop those that run.
+   * A clean-up replaces a failed start by a failed probe. That probe justifies neither the start of
+   * a dependent nor the stop of running dependents.
    */
   private boolean isUnproven(Resource base) {
     return base.status().hasFailedProbe()
@@ -98,10 +101,10 @@ record OwedActions(ActionsBuilder actions) {
     List<Resource> members = parent != null && parent.isGroup() ? parent.children() : List.of(base);
     return Stream.concat(
         members.stream().skip(members.indexOf(base) + 1L),
-        actions.preferences.orders().stream()
-            .filter(order -> order.first().task().matches("start|promote"))
-            .filter(order ->
-                order.first().resource() != null && base.isWithin(order.first().resource()))
-            .flatMap(order -> Stream.ofNullable(order.then().resource())));
+        actions.preferences.orderings().stream()
+            .filter(ordering -> ordering.first().task().bringsUp())
+            .filter(ordering ->
+                ordering.first().resource() != null && base.isWithin(ordering.first().resource()))
+            .flatMap(ordering -> Stream.ofNullable(ordering.then().resource())));
   }
 }

@@ -8,6 +8,7 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.WatchdogWait;
 import io.systole.cib.values.Values;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.DiscoveryTable;
 import io.systole.scheduler.preferences.Preferences.Discovery;
 import io.systole.scheduler.state.FenceCause;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for resources where it is not known whether they run. */
+/** Adds the probes of resources on the nodes where their state is unknown. */
 final class Probes {
 
   private static final ImmutableMap<String, String> EXPECTS_STOPPED =
@@ -29,7 +30,7 @@ final class Probes {
   private final Unfencing unfencing;
   private final GuestProbes guests;
   private final BundleProbes bundles;
-  private final Order.@Nullable End[] starts;
+  private final Ordering.@Nullable End[] starts;
   private final boolean enabled;
 
   Probes(ActionsBuilder actions) {
@@ -38,7 +39,7 @@ final class Probes {
     this.unfencing = new Unfencing(actions);
     this.guests = new GuestProbes(actions);
     this.bundles = new BundleProbes(actions, this);
-    this.starts = new Order.End[actions.cluster.resources().size()];
+    this.starts = new Ordering.End[actions.cluster.resources().size()];
     this.enabled = actions.cluster.options().is(ClusterOption.ENABLE_STARTUP_PROBES);
   }
 
@@ -58,12 +59,12 @@ final class Probes {
       if (complete.isPresent() && !Values.isTrue(complete.get())) {
         Action again =
             actions.action(
-                Action.Name.point("probe_complete", "probe_complete-" + node.name()), node, false);
+                Action.Name.point(Task.PROBES_DONE, "probe_complete-" + node.name()), node, false);
         again.addMeta("op_no_wait", "true");
         continue;
       }
       for (Resource resource : open) {
-        // In a container nothing runs but what its bundle is for.
+        // Only the resource of its bundle can run in a replica's container.
         if (resource.isBundle() || !node.isReplica()) {
           add(resource, node);
         }
@@ -75,7 +76,7 @@ final class Probes {
     return enabled && node.probesAllowed();
   }
 
-  /** False spares a look at each node, which is most of the work in a cluster at rest. */
+  /** A shortcut that avoids a check per node, which is most of the work in a cluster at rest. */
   private boolean mayNeedProbe(Resource resource) {
     return switch (resource.kind()) {
       case PRIMITIVE -> resource.status().knownCount() < actions.cluster.nodes().size();
@@ -84,7 +85,7 @@ final class Probes {
     };
   }
 
-  /** Nobody will ever be able to look at what runs on such a node. */
+  /** Whether a remote node can never be probed, because its connection is lost for good. */
   private boolean isCutOff(Node node) {
     Resource connection = node.connection();
     return node.isRemote()
@@ -118,12 +119,12 @@ final class Probes {
     }
   }
 
-  /** Whether the node knows of any part of any instance of an anonymous clone. */
+  /** Whether the state of any part of any instance of an anonymous clone is known on the node. */
   private static boolean isSeen(Resource clone, Node node) {
     return clone.status().knownOn(node);
   }
 
-  /** Of instances that are all alike, the one that is known there in part, or will be there. */
+  /** The anonymous instance to probe: preferably one that is partly known or assigned there. */
   private Resource representative(Resource clone, List<Resource> instances, Node node) {
     for (Resource instance : isSeen(clone, node) ? instances : List.<Resource>of()) {
       if (instance.status().knownOn(node)) {
@@ -138,12 +139,12 @@ final class Probes {
     return instances.getFirst();
   }
 
-  /** False if the resource need not, or cannot, be looked for there. */
+  /** Adds a probe. Returns false if the resource need not, or cannot, be probed on the node. */
   boolean addPrimitive(Resource resource, Node node) {
     if (!wanted(resource, node)) {
       return false;
     }
-    Action probe = actions.action(resource, "monitor", node, false);
+    Action probe = actions.action(resource, Task.MONITOR, node, false);
     probe.optional = false;
     unfencing.order(resource, node, probe, ORDERED);
     if (!resource.status().running().contains(node)) {
@@ -153,28 +154,28 @@ final class Probes {
     }
     Resource outermost = resource.top();
     Resource top = outermost.isClone() ? outermost : resource;
-    int flags = Order.bits(ORDERED);
+    int flags = Ordering.bits(ORDERED);
     if (!probe.runnable && top.status().running().isEmpty()) {
-      flags |= Order.bits(UNRUNNABLE_FIRST_BLOCKS);
+      flags |= Ordering.bits(UNRUNNABLE_FIRST_BLOCKS);
     }
-    actions.orders.add(new Order(Order.End.of(probe), start(top), flags));
-    for (Action reload : actions.table.of(resource, "reload-agent", 0)) {
-      actions.order(Order.End.of(probe), Order.End.of(reload), ORDERED);
+    actions.orderings.add(new Ordering(Ordering.End.of(probe), start(top), flags));
+    for (Action reload : actions.table.of(resource, Task.RELOAD_AGENT, 0)) {
+      actions.order(Ordering.End.of(probe), Ordering.End.of(reload), ORDERED);
     }
     return true;
   }
 
-  /** The probes on all nodes share it. */
-  private Order.End start(Resource resource) {
-    Order.End known = starts[resource.index()];
+  /** The ordering end for a resource's start, shared by its probes on all nodes. */
+  private Ordering.End start(Resource resource) {
+    Ordering.End known = starts[resource.index()];
     if (known == null) {
-      known = Order.End.of(resource, "start", 0);
+      known = Ordering.End.of(resource, Task.START);
       starts[resource.index()] = known;
     }
     return known;
   }
 
-  /** Of an anonymous clone it is enough to know one instance's state, whichever it is. */
+  /** Whether the resource's state on the node is known. Any anonymous instance counts. */
   private static boolean known(Resource resource, Node node) {
     if (resource.status().knownOn(node) || !resource.anonymousInstance()) {
       return resource.status().knownOn(node);
@@ -198,8 +199,8 @@ final class Probes {
   }
 
   /**
-   * A node that is fenced while it is held back has to stay off, but a watchdog can only reset it.
-   * Probes that fail there would keep the resources from running on the healthy nodes.
+   * A node that was fenced too often has to stay off, but a watchdog can only reset it. Probes that
+   * fail there would keep the resources from running on the healthy nodes.
    */
   private boolean shouldBeOff(Node node) {
     if (!node.held()) {

@@ -6,6 +6,7 @@ import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 import static java.util.Objects.requireNonNull;
 
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
@@ -30,8 +31,9 @@ final class RecurringActions {
     if (resource.status().isAbandoned() || resource.status().maintenance()) {
       return;
     }
-    // A doubt hides the monitors that run. Without a stop, each plan would order them again.
-    if (resource.status().doubted() && !resource.status().managed()) {
+    // The history of a possibly active resource lacks the monitors that run. Without a stop,
+    // each plan would order those monitors again.
+    if (resource.status().possiblyActive() && !resource.status().managed()) {
       return;
     }
     Node node = actions.assignment.node(resource);
@@ -42,13 +44,13 @@ final class RecurringActions {
         node != null
             && (actions.nextRole(resource) != Role.STOPPED
                 || !actions.assignment.managed(resource));
-    Action start = active ? actions.action(resource, "start", node, true) : null;
+    Action start = active ? actions.action(resource, Task.START, node, true) : null;
     for (Operation operation : resource.operations()) {
       boolean recurs =
           operation.intervalMillis() > 0
               && operation.enabled()
               && !metas.isPaused(resource, operation)
-              && !changesState(operation.name())
+              && !changesState(Task.of(operation.name()))
               && !ambiguous(resource, operation);
       if (!recurs) {
         continue;
@@ -75,9 +77,9 @@ final class RecurringActions {
     return false;
   }
 
-  private static boolean changesState(String task) {
+  private static boolean changesState(Task task) {
     return switch (task) {
-      case "start", "stop", "promote", "demote", "migrate_to", "migrate_from", "cancel" -> true;
+      case START, STOP, PROMOTE, DEMOTE, MIGRATE_TO, MIGRATE_FROM, CANCEL -> true;
       default -> false;
     };
   }
@@ -116,14 +118,14 @@ final class RecurringActions {
     }
     expect(monitor, next);
     if (actions.assignment.managed(resource)) {
-      order(resource, "start", monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
-      order(resource, "reload-agent", monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
+      order(resource, Task.START, monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
+      order(resource, Task.RELOAD_AGENT, monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
       // A change of the role ends the monitors, also if the role is the same afterwards.
       Relation after = actions.cluster.isForLivePlan() ? FIRST_IMPLIES_THEN : ORDERED;
       if (next == Role.PROMOTED) {
-        order(resource, "promote", monitor, after, UNRUNNABLE_FIRST_BLOCKS);
+        order(resource, Task.PROMOTE, monitor, after, UNRUNNABLE_FIRST_BLOCKS);
       } else if (actions.role(resource) == Role.PROMOTED) {
-        order(resource, "demote", monitor, after, UNRUNNABLE_FIRST_BLOCKS);
+        order(resource, Task.DEMOTE, monitor, after, UNRUNNABLE_FIRST_BLOCKS);
       }
     }
   }
@@ -137,8 +139,8 @@ final class RecurringActions {
       Action monitor = actions.action(name(resource, operation), node, false);
       monitor.runnable = true;
       expect(monitor, kept);
-      order(resource, "demote", monitor, ORDERED);
-      order(resource, "reload-agent", monitor, ORDERED);
+      order(resource, Task.DEMOTE, monitor, ORDERED);
+      order(resource, Task.RELOAD_AGENT, monitor, ORDERED);
     }
   }
 
@@ -152,28 +154,28 @@ final class RecurringActions {
     }
   }
 
-  private void order(Resource resource, String task, Action monitor, Relation... relations) {
-    actions.order(Order.End.of(resource, task, 0), Order.End.of(monitor), relations);
+  private void order(Resource resource, Task task, Action monitor, Relation... relations) {
+    actions.order(Ordering.End.of(resource, task), Ordering.End.of(monitor), relations);
   }
 
   private void cancelForRole(Resource resource, Operation operation, @Nullable Node node) {
     Action cancel =
         Cancellation.add(actions, resource, operation.name(), operation.intervalMillis(), node);
     Role next = actions.nextRole(resource);
-    String after =
+    Task after =
         switch (actions.role(resource)) {
           case UNPROMOTED, STARTED ->
-              next == Role.PROMOTED ? "promote" : next == Role.STOPPED ? "stop" : "";
-          case PROMOTED -> "demote";
-          case UNKNOWN, STOPPED -> "";
+              next == Role.PROMOTED ? Task.PROMOTE : next == Role.STOPPED ? Task.STOP : null;
+          case PROMOTED -> Task.DEMOTE;
+          case UNKNOWN, STOPPED -> null;
         };
-    if (!after.isEmpty()) {
+    if (after != null) {
       actions.order(
-          Order.End.of(cancel), Order.End.of(resource, after, 0), UNRUNNABLE_FIRST_BLOCKS);
+          Ordering.End.of(cancel), Ordering.End.of(resource, after), UNRUNNABLE_FIRST_BLOCKS);
     }
   }
 
-  /** A monitor that looks for what should not run. */
+  /** Adds the monitors that check that the resource is stopped on the other nodes. */
   private void addForStopped(Resource resource, @Nullable Node place, Operation operation) {
     if (resource.anonymousInstance()) {
       return;
@@ -186,7 +188,9 @@ final class RecurringActions {
       if (actions.nextRole(resource) == Role.STARTED
           || actions.nextRole(resource) == Role.UNPROMOTED) {
         actions.order(
-            Order.End.of(cancel), Order.End.of(resource, "start_0"), UNRUNNABLE_FIRST_BLOCKS);
+            Ordering.End.of(cancel),
+            Ordering.End.of(resource, Task.START),
+            UNRUNNABLE_FIRST_BLOCKS);
       }
     }
     for (Node node : actions.cluster.nodes()) {
@@ -201,20 +205,20 @@ final class RecurringActions {
     Action monitor = actions.action(name(resource, operation), node, optional);
     monitor.addMeta("op_target_rc", Integer.toString(OcfResult.NOT_RUNNING));
     if (actions.assignment.managed(resource)) {
-      for (Action probe : actions.table.of(resource, "monitor", 0)) {
+      for (Action probe : actions.table.of(resource, Task.MONITOR, 0)) {
         if (probe.node == node) {
           if (!probe.runnable) {
             monitor.runnable = false;
           }
           actions.order(
-              Order.End.of(probe),
-              Order.End.of(monitor),
+              Ordering.End.of(probe),
+              Ordering.End.of(monitor),
               FIRST_IMPLIES_THEN,
               UNRUNNABLE_FIRST_BLOCKS);
         }
       }
     }
-    for (Action stop : actions.table.of(resource, "stop", 0)) {
+    for (Action stop : actions.table.of(resource, Task.STOP, 0)) {
       if (stop.node != node) {
         continue;
       }
@@ -223,7 +227,10 @@ final class RecurringActions {
       }
       if (actions.assignment.managed(resource)) {
         actions.order(
-            Order.End.of(stop), Order.End.of(monitor), FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
+            Ordering.End.of(stop),
+            Ordering.End.of(monitor),
+            FIRST_IMPLIES_THEN,
+            UNRUNNABLE_FIRST_BLOCKS);
       }
     }
     if (!actions.conditions.clean(node)) {

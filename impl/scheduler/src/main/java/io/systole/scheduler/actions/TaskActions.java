@@ -1,34 +1,35 @@
 package io.systole.scheduler.actions;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A resource's actions for one task and interval: one a node, and what has no node (yet). */
+/** A resource's actions for one task and interval: one per node, and those without a node yet. */
 final class TaskActions {
 
   private static final int FEW = 4;
 
-  private final String task;
+  private final String lookupKey;
   private final long interval;
   private final int nodes;
   private final List<Action> all = new ArrayList<>(1);
   private final List<Action> unplaced = new ArrayList<>(0);
 
-  /** By the node's index, once there are more than a few. */
+  /** The first action per node index; null while there are only a few actions. */
   private @Nullable Action @Nullable [] byNode;
 
-  /** A copy of {@code all}, from when it is asked for until an action is added. */
+  /** A cached immutable copy of {@code all}, dropped when an action is added. */
   private @Nullable ImmutableList<Action> copy;
 
   /** The next task of the same resource. */
   @Nullable TaskActions next;
 
-  TaskActions(String task, long interval, int nodes) {
-    this.task = task;
+  TaskActions(String lookupKey, long interval, int nodes) {
+    this.lookupKey = lookupKey;
     this.interval = interval;
     this.nodes = nodes;
   }
@@ -37,13 +38,13 @@ final class TaskActions {
    * Returns the lookup key of an action's task. Notifications of one clone differ only in their
    * keys, and so do the cancellations of two operations with one interval.
    */
-  static String task(Action.Name name, Resource resource) {
-    if (name.task().equals("cancel")) {
-      return cancellationOf(name.key());
-    }
-    return name.task().startsWith("notif")
-        ? name.key().substring(resource.id().length() + 1, name.key().lastIndexOf('_'))
-        : name.task();
+  static String lookupKey(Action.Name name, Resource resource) {
+    return switch (Task.of(name.operation())) {
+      case CANCEL -> cancellationOf(name.key());
+      case NOTIFY, NOTIFIED ->
+          name.key().substring(resource.id().length() + 1, name.key().lastIndexOf('_'));
+      default -> name.operation();
+    };
   }
 
   /** The lookup key for the cancellation of the operation with this key. */
@@ -51,11 +52,11 @@ final class TaskActions {
     return "cancel " + key;
   }
 
-  boolean are(String otherTask, long otherInterval) {
-    return interval == otherInterval && task.equals(otherTask);
+  boolean are(String otherKey, long otherInterval) {
+    return interval == otherInterval && lookupKey.equals(otherKey);
   }
 
-  /** The same name, with one key for the actions on all nodes. */
+  /** Returns an equal name that shares its key with the actions on the other nodes. */
   Action.Name shared(Action.Name name) {
     return all.isEmpty() ? name : all.getFirst().name.sharedWith(name);
   }
@@ -98,7 +99,7 @@ final class TaskActions {
     return copy;
   }
 
-  /** The first, on a node if one is given. */
+  /** The first action, on a node if one is given. */
   @Nullable Action first(@Nullable Node node) {
     if (node == null) {
       return all.isEmpty() ? null : all.getFirst();
@@ -115,8 +116,8 @@ final class TaskActions {
   }
 
   /**
-   * The action on a node, or without one. An action that was asked for before it was known where is
-   * as good, and is placed there.
+   * The action on a node, or without a node for null. An earlier action that has no node yet also
+   * matches, and is assigned to the node.
    */
   @Nullable Action claim(@Nullable Node node) {
     if (node == null) {

@@ -34,7 +34,7 @@ final class FailuresSection {
         .toList();
   }
 
-  /** A resource need not be usable on each node, but it has to be on one. */
+  /** Whether a probe found the resource unusable here, while some other node can run it. */
   private boolean isHarmless(FailedOperation failure) {
     return failure.entry().foundUnusable()
         && view.cluster().nodes().stream()
@@ -42,9 +42,9 @@ final class FailuresSection {
             .anyMatch(node -> ResourceDisplay.whyUnusable(failure.resource(), node).isEmpty());
   }
 
-  /** The resource by the name that the node knows it by. */
+  /** The resource's name on the node, taken from the entry's operation key. */
   private static String resource(HistoryEntry entry) {
-    String end = "_" + entry.task() + "_" + entry.intervalMillis();
+    String end = "_" + entry.operation() + "_" + entry.intervalMillis();
     return entry.key().endsWith(end)
         ? entry.key().substring(0, entry.key().length() - end.length())
         : entry.key();
@@ -57,7 +57,7 @@ final class FailuresSection {
     if (entry.intervalMillis() > 0) {
       line.append(ResultWords.ofDuration(entry.intervalMillis())).append("-interval ");
     }
-    line.append(entry.isProbe() ? "probe" : entry.task());
+    line.append(entry.isProbe() ? "probe" : entry.operation());
     line.append(" on ").append(failure.node().name());
     if (entry.status() == OperationRecord.DONE) {
       line.append(" returned '").append(ResultWords.ofExit(entry.rc())).append('\'');
@@ -95,7 +95,7 @@ final class FailuresSection {
     return line.toString();
   }
 
-  /** Empty if there are none. */
+  /** The section as XML; empty if there are no failures to show. */
   Optional<Element> xml() {
     List<FailedOperation> shown = shown();
     return shown.isEmpty()
@@ -120,7 +120,7 @@ final class FailuresSection {
           .attribute("queued", from.attribute("queue-time"))
           .attribute("exec", from.attribute("exec-time"))
           .attribute("interval", entry.intervalMillis())
-          .attribute("task", entry.task());
+          .attribute("task", entry.operation());
     }
     return xml.build();
   }

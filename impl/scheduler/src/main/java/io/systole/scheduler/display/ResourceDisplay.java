@@ -1,6 +1,6 @@
 package io.systole.scheduler.display;
 
-import io.systole.scheduler.state.ClusterState;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -16,32 +16,6 @@ final class ResourceDisplay {
 
   private ResourceDisplay() {}
 
-  /** The nodes' health as far as the cluster heeds it. */
-  enum Health {
-    GREEN,
-    YELLOW,
-    RED
-  }
-
-  static Health health(ClusterState cluster, Node node) {
-    Health worst = Health.GREEN;
-    if (cluster.options().health() == io.systole.scheduler.state.Options.Health.NONE) {
-      return worst;
-    }
-    for (var attribute : node.attributes().entrySet()) {
-      if (attribute.getKey().startsWith("#health")) {
-        Health found =
-            switch (attribute.getValue()) {
-              case "red" -> Health.RED;
-              case "yellow" -> Health.YELLOW;
-              default -> Health.GREEN;
-            };
-        worst = found.compareTo(worst) > 0 ? found : worst;
-      }
-    }
-    return worst;
-  }
-
   /** Returns the display name of a resource. Instances of an anonymous clone share one. */
   static String name(Resource resource) {
     return resource.anonymousInstance() && resource.isPrimitive()
@@ -49,7 +23,7 @@ final class ResourceDisplay {
         : resource.id();
   }
 
-  /** Whether a display has it: what is gone and what nobody configured is left out. */
+  /** Whether a resource is displayed. Implicit resources and inactive orphans are omitted. */
   static boolean shown(Resource resource) {
     return !resource.implicit() && (!resource.orphan() || active(resource, true));
   }
@@ -65,13 +39,13 @@ final class ResourceDisplay {
     return resource.meta("target-role").flatMap(Role::parse);
   }
 
-  /** A promotable clone's instance that runs and is not promoted is unpromoted. */
+  /** The role to show. A started instance of a promotable clone counts as unpromoted. */
   static Role role(Resource resource) {
     Role role = resource.status().role();
     return role == Role.STARTED && resource.top().promotable() ? Role.UNPROMOTED : role;
   }
 
-  /** Whether a resource, or something in it, is active; with {@code all}, everything in it. */
+  /** Whether any part of a resource is active; with {@code all}, whether every part is. */
   static boolean active(Resource resource, boolean all) {
     if (resource.isPrimitive()) {
       for (Node node : resource.status().running()) {
@@ -91,7 +65,7 @@ final class ResourceDisplay {
     return any && (!all || every);
   }
 
-  /** Where a resource with all its parts is. */
+  /** The nodes on which any part of a resource runs. */
   static Set<Node> places(Resource resource) {
     Set<Node> places = new LinkedHashSet<>();
     collect(resource, places);
@@ -105,7 +79,7 @@ final class ResourceDisplay {
     resource.children().forEach(child -> collect(child, into));
   }
 
-  /** The one node on which a resource is with all its parts. */
+  /** The only node on which parts of a resource run; null for none or several. */
   static @Nullable Node place(Resource resource) {
     Set<Node> places = places(resource);
     return places.size() == 1 ? places.iterator().next() : null;
@@ -152,11 +126,11 @@ final class ResourceDisplay {
         && resource.children().stream().allMatch(ResourceDisplay::allManaged);
   }
 
-  /** Why a probe found that the resource cannot run on the node, or on any. */
+  /** Why a probe found the resource unusable on the node, or on any node if that is null. */
   static Optional<String> whyUnusable(Resource resource, @Nullable Node node) {
     Resource parent = resource.parent();
     if (parent != null && parent.isClone() && resource.anonymousInstance()) {
-      // Which instance was looked for does not matter.
+      // It does not matter which anonymous instance was probed.
       return whyUnusable(parent.children(), node);
     }
     return whyUnusable(List.of(resource), node);
@@ -176,12 +150,12 @@ final class ResourceDisplay {
 
   /** Returns the label of the pending operation, or the empty string if there is none. */
   static String pendingState(Resource resource) {
-    return switch (resource.status().pendingTask()) {
-      case "start" -> "Starting";
-      case "stop" -> "Stopping";
-      case "migrate_to", "migrate_from" -> "Migrating";
-      case "promote" -> "Promoting";
-      case "demote" -> "Demoting";
+    return switch (Task.of(resource.status().pendingTask())) {
+      case START -> "Starting";
+      case STOP -> "Stopping";
+      case MIGRATE_TO, MIGRATE_FROM -> "Migrating";
+      case PROMOTE -> "Promoting";
+      case DEMOTE -> "Demoting";
       default -> "";
     };
   }

@@ -1,13 +1,14 @@
 package io.systole.scheduler.graph;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 
-/** Which nodes are expected to be gone when an action has been done. */
+/** Finds the nodes that are expected to be down after an action. */
 final class ExpectedDown {
 
   private final OrderedActions ordered;
@@ -23,10 +24,10 @@ final class ExpectedDown {
       return ImmutableList.of();
     }
     return switch (action.task()) {
-      case "stonith" ->
+      case FENCE ->
           "on".equals(action.meta().get("stonith_action")) ? ImmutableList.of() : withGuests(node);
-      case "do_shutdown" -> ImmutableList.of(node.id());
-      case "stop" -> byStop(action);
+      case SHUTDOWN -> ImmutableList.of(node.id());
+      case STOP -> byStop(action);
       default -> ImmutableList.of();
     };
   }
@@ -44,15 +45,15 @@ final class ExpectedDown {
     return ids.build();
   }
 
-  /** A connection that is closed takes its node away, unless it is opened elsewhere meanwhile. */
+  /** The stop of a connection takes its remote node down, unless the connection migrates. */
   private ImmutableList<String> byStop(Action stop) {
     Resource resource = stop.resource();
     if (resource == null || !resource.isConnection()) {
       return ImmutableList.of();
     }
     boolean migrates =
-        ordered.actions().table().of(resource, "migrate_to", 0).stream().anyMatch(this::done)
-            || ordered.actions().table().of(resource, "migrate_from", 0).stream()
+        ordered.actions().table().of(resource, Task.MIGRATE_TO, 0).stream().anyMatch(this::done)
+            || ordered.actions().table().of(resource, Task.MIGRATE_FROM, 0).stream()
                 .anyMatch(this::done);
     return migrates ? ImmutableList.of() : ImmutableList.of(resource.id());
   }
@@ -61,7 +62,7 @@ final class ExpectedDown {
     return ordered.runnable(action) && !ordered.optional(action);
   }
 
-  /** As an element of the graph. */
+  /** The {@code downed} element of the graph for these node ids. */
   static Element element(ImmutableList<String> ids) {
     Element.Builder downed = Element.builder("downed");
     ids.forEach(id -> downed.child(Element.of("node", "id", id)));

@@ -1,6 +1,7 @@
 package io.systole.scheduler.graph;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The attributes of {@code validate-all}, which no graph has: those that a start would have. */
+/** The attributes of {@code validate-all}, which is in no graph. They are those of a start. */
 public final class ValidationAttributes {
 
   private ValidationAttributes() {}
@@ -20,7 +21,7 @@ public final class ValidationAttributes {
   public static ImmutableSortedMap<String, String> parameters(
       ClusterState cluster, Resource primitive, Node node) {
     Map<String, String> all = new TreeMap<>(Parameters.of(cluster, primitive, node));
-    for (String task : List.of("start", "validate-all")) {
+    for (String task : List.of(Task.START.word(), "validate-all")) {
       Operation operation = OperationMeta.find(primitive, task, 0, true);
       if (operation != null) {
         all.putAll(ActionAttributes.ownParameters(cluster, operation, node));

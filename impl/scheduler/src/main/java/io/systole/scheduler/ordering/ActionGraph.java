@@ -3,10 +3,11 @@ package io.systole.scheduler.ordering;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionTable;
 import io.systole.scheduler.actions.Actions;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -21,14 +22,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Actions and their links while they are being worked out. */
+/** The mutable actions, flags and links of the ordering phase. */
 final class ActionGraph {
 
-  /** So many links are searched faster than a hash table is. */
+  /** Up to this number of links, a linear search is faster than a hash table. */
   private static final int FEW = 8;
 
   final Actions actions;
-  final List<Order> orders;
+  final List<Ordering> orderings;
   final Flags flags = new Flags();
   final ActionReasons reasons = new ActionReasons(flags);
   final Set<Resource> withdrawn = new LinkedHashSet<>();
@@ -51,12 +52,12 @@ final class ActionGraph {
   private long followed;
   private long walked;
 
-  /** By the resource's index: actions that were made so that there is something to order. */
+  /** By resource index: the placeholders, which stand in for missing ends of orderings. */
   private final List<List<Action>> placeholders;
 
-  ActionGraph(Actions actions, List<Order> orders, Optional<UnderWay> underWay) {
+  ActionGraph(Actions actions, List<Ordering> orderings, Optional<UnderWay> underWay) {
     this.actions = actions;
-    this.orders = orders;
+    this.orderings = orderings;
     this.table = actions.table();
     this.placeholders =
         new ArrayList<>(Collections.nCopies(actions.cluster().resources().size(), List.of()));
@@ -84,19 +85,23 @@ final class ActionGraph {
     return after.get(action.index());
   }
 
-  /** The actions of a resource for a task. */
-  List<Action> find(Resource resource, String task, long interval) {
-    List<Action> found = table.of(resource, task, interval);
+  /** The actions of a resource for a task that does not recur. */
+  List<Action> find(Resource resource, Task task) {
+    return find(resource, task.word(), 0);
+  }
+
+  List<Action> find(Resource resource, String operation, long interval) {
+    List<Action> found = table.of(resource, operation, interval);
     if (found.isEmpty()) {
-      Action placeholder = placeholder(resource, task, interval);
+      Action placeholder = placeholder(resource, operation, interval);
       return placeholder == null ? found : ImmutableList.of(placeholder);
     }
     return found;
   }
 
-  private @Nullable Action placeholder(Resource resource, String task, long interval) {
+  private @Nullable Action placeholder(Resource resource, String operation, long interval) {
     for (Action action : placeholders.get(resource.index())) {
-      if (action.interval() == interval && action.is(task)) {
+      if (action.interval() == interval && action.operation().equals(operation)) {
         return action;
       }
     }
@@ -104,13 +109,17 @@ final class ActionGraph {
   }
 
   /** The first action of a resource for a task, on a node if one is given. */
-  @Nullable Action first(Resource resource, String task, @Nullable Node node) {
-    Action found = table.first(resource, task, 0, node);
+  @Nullable Action first(Resource resource, Task task, @Nullable Node node) {
+    return first(resource, task.word(), node);
+  }
+
+  @Nullable Action first(Resource resource, String operation, @Nullable Node node) {
+    Action found = table.first(resource, operation, 0, node);
     if (found != null || node != null) {
       // A placeholder is on no node.
       return found;
     }
-    return placeholder(resource, task, 0);
+    return placeholder(resource, operation, 0);
   }
 
   List<Action> of(Resource resource) {
@@ -119,9 +128,9 @@ final class ActionGraph {
     return found;
   }
 
-  /** An action that nobody asked for and that cannot run, so that there is something to order. */
-  Action addPlaceholder(Resource resource, String task, long interval) {
-    Action action = new Action(all.size(), Action.Name.of(resource, task, interval), null);
+  /** Adds an optional, unrunnable action that stands in for the missing end of an ordering. */
+  Action addPlaceholder(Resource resource, String operation, long interval) {
+    Action action = new Action(all.size(), Action.Name.of(resource, operation, interval), null);
     include(action);
     flags.clear(action, Flags.RUNNABLE);
     if (actions.cluster().isForLivePlan()
@@ -139,7 +148,7 @@ final class ActionGraph {
     return action;
   }
 
-  /** Adds an action of which no phase before this one could know. */
+  /** Adds an action that the earlier phases could not know, such as a notification. */
   Action add(Action.Name name, @Nullable Node node, Map<String, String> meta, int priority) {
     Action action = new Action(all.size(), name, node, meta, priority);
     include(action);
@@ -174,7 +183,7 @@ final class ActionGraph {
     return true;
   }
 
-  /** A link is among the first few at one of its ends, or else it is noted in {@code pairs}. */
+  /** A known link is among the first few links of one of its ends, or else in {@code pairs}. */
   private boolean isNew(Action first, Action then, int relations) {
     List<Link> out = after(first);
     List<Link> in = before(then);
@@ -196,9 +205,7 @@ final class ActionGraph {
     return false;
   }
 
-  /**
-   * Most actions have at most one link on a side, so a list that can grow comes with the second.
-   */
+  /** Most actions have at most one link per side, so only a second link creates a mutable list. */
   private static void add(List<List<Link>> lists, Action action, Link link) {
     List<Link> links = lists.get(action.index());
     switch (links.size()) {

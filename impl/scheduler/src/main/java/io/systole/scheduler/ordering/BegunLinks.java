@@ -7,10 +7,10 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.graph.Traverser;
-import io.systole.cib.history.Intent;
 import io.systole.cib.options.ResourceOption;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -22,17 +22,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Links the operations that have begun. The earlier phases take such an operation for done, so the
- * actions wait for it that its orderings put after it.
+ * Links the running operations into a plan. The earlier phases treat such an operation as done, so
+ * this class makes the actions that are ordered after the operation wait for its end.
  */
 final class BegunLinks {
-  private static final ImmutableSet<String> LEAVING =
-      ImmutableSet.of("demote", "stop", "migrate_to");
+  private static final ImmutableSet<Task> LEAVING =
+      ImmutableSet.of(Task.DEMOTE, Task.STOP, Task.MIGRATE_TO);
 
   private final Agenda agenda;
 
-  /** By the resource or the point that comes first. */
-  private final Supplier<ListMultimap<Object, Order>> orders = Suppliers.memoize(this::index);
+  /** The orderings, by the resource or pseudo-action that comes first. */
+  private final Supplier<ListMultimap<Object, Ordering>> orderings = Suppliers.memoize(this::index);
 
   private final ListMultimap<Node, Begun> stops =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
@@ -42,85 +42,83 @@ final class BegunLinks {
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
   /**
-   * An operation that the plan takes for done.
+   * A running operation that the plan treats as done.
    *
-   * @param end is passed when that has become true
+   * @param end the action that completes when the operation has ended
    */
-  record Begun(Resource resource, String task, Node node, Action end) {}
+  record Begun(Resource resource, Task task, Node node, Action end) {}
 
   BegunLinks(Agenda agenda) {
     this.agenda = agenda;
   }
 
-  /** Lets all wait that depends on an operation. */
+  /** Makes all actions that depend on a running operation wait for it. */
   void add(Begun begun) {
     byOrders(begun, _ -> true);
     inGroup(begun);
     inOrderedClone(begun);
     besideOrders(begun);
-    if (!agenda.assignment().managed(begun.resource) && !begun.task.equals("notify")) {
+    if (!agenda.assignment().managed(begun.resource) && begun.task != Task.NOTIFY) {
       keepBases(begun);
     }
   }
 
-  /** Where the plan has no stop of the resource, its bases wait for the operation itself. */
+  /** If the resource has no planned stop, its dependencies' stops wait for the operation. */
   void keepBases(Begun begun) {
-    for (String task : List.of("demote", "stop")) {
+    for (Task task : List.of(Task.DEMOTE, Task.STOP)) {
       Begun exit = new Begun(begun.resource, task, begun.node, begun.end);
-      byOrders(exit, order -> takesBaseAway(begun.resource, order.then()));
+      byOrders(exit, ordering -> takesBaseAway(begun.resource, ordering.then()));
       inGroup(exit);
     }
   }
 
-  private static boolean takesBaseAway(Resource dependent, Order.End then) {
+  private static boolean takesBaseAway(Resource dependent, Ordering.End then) {
     Resource base = then.resource();
     return base != null && base.top() != dependent.top() && LEAVING.contains(then.task());
   }
 
-  /**
-   * The same for the start or stop that a migration stands for. Its dependents may migrate, too.
-   */
+  /** Adds the waits for the start or stop that a migration replaces. Dependents may migrate too. */
   void addMigrated(Begun begun) {
     Iterable<Resource> firsts =
-        begun.task.equals("start")
+        begun.task == Task.START
             ? Traverser.forGraph(this::migratingAfter).breadthFirst(begun.resource)
             : List.of(begun.resource);
     for (Resource first : firsts) {
       Begun its = new Begun(first, begun.task, begun.node, begun.end);
       byOrders(
           its,
-          order ->
-              !Order.has(order.flags(), Relation.IF_FIRST_UNMIGRATABLE)
-                  && !isOfOwnGroup(its, order));
+          ordering ->
+              !Ordering.has(ordering.flags(), Relation.IF_FIRST_UNMIGRATABLE)
+                  && !isOfOwnGroup(its, ordering));
     }
     besideOrders(begun);
   }
 
-  /** A dependent that has migrated along has no start that could pass the wait on. */
+  /** The dependents that may have migrated too, and so have no start to pass the wait on. */
   private List<Resource> migratingAfter(Resource first) {
     return after(first).stream()
-        .filter(order -> order.first().task().equals("start"))
-        .filter(order -> order.then().task().equals("start"))
-        .flatMap(order -> Stream.ofNullable(order.then().resource()))
+        .filter(ordering -> ordering.first().task() == Task.START)
+        .filter(ordering -> ordering.then().task() == Task.START)
+        .flatMap(ordering -> Stream.ofNullable(ordering.then().resource()))
         .filter(then -> then.isPrimitive() && then.allowsMigration())
-        .filter(then -> !agenda.ordered.isPlanned(then, "start"))
+        .filter(then -> !agenda.ordered.isPlanned(then, Task.START))
         .toList();
   }
 
-  private static boolean isOfOwnGroup(Begun begun, Order order) {
-    Resource then = order.then().resource();
+  private static boolean isOfOwnGroup(Begun begun, Ordering ordering) {
+    Resource then = ordering.then().resource();
     return then != null
         && then.isGroup()
-        && then == order.first().resource()
+        && then == ordering.first().resource()
         && begun.resource.isWithin(then);
   }
 
   private void besideOrders(Begun begun) {
     ofResource(begun);
-    if (!begun.task.equals("notify") && !begun.task.startsWith("reload")) {
+    if (begun.task != Task.NOTIFY && !begun.task.reloads()) {
       accessedNodes(begun.resource).forEach(node -> ofAccess.put(node, begun.end));
     }
-    if (begun.task.equals("stop")) {
+    if (begun.task == Task.STOP) {
       stops.put(begun.node, begun);
     }
     uses(begun.node, begun.end);
@@ -139,7 +137,7 @@ final class BegunLinks {
     for (Action action : agenda.all(one -> ofAccess.containsKey(one.node()))) {
       Node node = requireNonNull(action.node());
       // A device fences a remote node whatever becomes of its connection.
-      if (node.isGuest() || !action.is("stonith")) {
+      if (node.isGuest() || !action.is(Task.FENCE)) {
         agenda.hold(ofAccess.get(node), Stream.of(action));
       }
     }
@@ -152,41 +150,41 @@ final class BegunLinks {
         begun.end,
         agenda
             .of(begun.resource.nameOnNodes(), begun.node)
-            .filter(one -> agenda.isOrder(one) || !one.is("notify")));
+            .filter(one -> agenda.isOrder(one) || !one.is(Task.NOTIFY)));
     if (!begun.resource.anonymousInstance()) {
       agenda.order(
           begun.end,
           agenda
               .of(begun.resource)
               .filter(one ->
-                  Intent.Call.ACTIVATING.contains(one.task())
-                      || (one.is("stop") && begun.task.equals("demote"))
-                      || (one.takesDown() && begun.task.startsWith("reload"))));
+                  one.task().activates()
+                      || (one.is(Task.STOP) && begun.task == Task.DEMOTE)
+                      || (one.takesDown() && begun.task.reloads())));
     }
   }
 
   /** Follows the orderings of the resource and of the collectives that contain it. */
-  void byOrders(Begun begun, Predicate<Order> counts) {
+  void byOrders(Begun begun, Predicate<Ordering> counts) {
     for (Resource first = begun.resource; first != null; first = first.parent()) {
-      for (Order order : orders.get().get(first)) {
-        if (comesAfter(begun, first, order) && counts.test(order)) {
-          follow(begun, order);
+      for (Ordering ordering : orderings.get().get(first)) {
+        if (comesAfter(begun, first, ordering) && counts.test(ordering)) {
+          follow(begun, ordering);
         }
       }
     }
   }
 
-  /** The start of a collective stands for its end, unless it is ordered before its own parts. */
-  private static boolean comesAfter(Begun begun, Resource first, Order order) {
-    String task = order.first().task();
-    Resource then = order.then().resource();
-    return task.equals(begun.task)
+  /** An ordering after a collective's task waits for the task's end, unless it orders its parts. */
+  private static boolean comesAfter(Begun begun, Resource first, Ordering ordering) {
+    Task task = ordering.first().task();
+    Resource then = ordering.then().resource();
+    return task == begun.task
         ? then == null || !then.isWithin(first)
-        : task.equals(CollectiveActions.completion(begun.task));
+        : task == CollectiveActions.completion(begun.task);
   }
 
-  private void follow(Begun begun, Order order) {
-    Order.End then = order.then();
+  private void follow(Begun begun, Ordering ordering) {
+    Ordering.End then = ordering.then();
     Action known = then.action();
     Stream<Action> found =
         known != null
@@ -194,34 +192,34 @@ final class BegunLinks {
             : agenda
                 .within(requireNonNull(then.resource()))
                 .filter(one ->
-                    one.is(then.task())
+                    one.operation().equals(then.operation())
                         && (one.resource() == then.resource() || changesRole(then.task())));
-    boolean local = holdsOnOneNode(order);
+    boolean local = holdsOnOneNode(ordering);
     agenda.order(begun.end, found.filter(one -> !local || one.node() == begun.node));
     if (known != null && known.pseudo() && known.resource() == null) {
-      orders.get().get(known).forEach(next -> follow(begun, next));
+      orderings.get().get(known).forEach(next -> follow(begun, next));
     }
   }
 
-  private static boolean changesRole(String task) {
-    return !CollectiveActions.completion(task).equals(task);
+  private static boolean changesRole(Task task) {
+    return task.bringsUp() || task.takesDown();
   }
 
-  private static boolean holdsOnOneNode(Order order) {
-    Resource first = order.first().resource();
-    Resource then = order.then().resource();
+  private static boolean holdsOnOneNode(Ordering ordering) {
+    Resource first = ordering.first().resource();
+    Resource then = ordering.then().resource();
     if (first != null
         && then != null
-        && order.first().task().equals(order.then().task())
-        && Interleaving.standsAlone(first, then, order.then().task())
-        && !Order.has(order.flags(), Relation.SERIALIZE)) {
+        && ordering.first().operation().equals(ordering.then().operation())
+        && Interleaving.standsAlone(first, then, ordering.then().task())
+        && !Ordering.has(ordering.flags(), Relation.SERIALIZE)) {
       return true;
     }
-    // The points of a collective have no node, so a negative colocation orders it as a whole.
+    // A collective's pseudo-actions have no node, so a negative colocation orders it as a whole.
     boolean ofPrimitives =
         (first == null || first.isPrimitive()) && (then == null || then.isPrimitive());
-    return Order.has(order.flags(), Relation.IF_ON_SAME_NODE)
-        || (ofPrimitives && Order.has(order.flags(), Relation.IF_REQUIRED_ON_SAME_NODE));
+    return Ordering.has(ordering.flags(), Relation.IF_ON_SAME_NODE)
+        || (ofPrimitives && Ordering.has(ordering.flags(), Relation.IF_REQUIRED_ON_SAME_NODE));
   }
 
   /** The actions of the other resources that cannot start before a primitive. */
@@ -229,44 +227,45 @@ final class BegunLinks {
     return Stream.iterate(primitive, Objects::nonNull, Resource::parent)
         .flatMap(first -> after(first).stream())
         .filter(OwedRestarts::restarts)
-        .flatMap(order -> Stream.ofNullable(order.then().resource()))
+        .flatMap(ordering -> Stream.ofNullable(ordering.then().resource()))
         .filter(then -> then.outermost() != primitive.outermost())
         .flatMap(agenda::within);
   }
 
-  /** The orderings that come after a resource. */
-  List<Order> after(Resource first) {
-    return orders.get().get(first);
+  /** The orderings in which a resource comes first. */
+  List<Ordering> after(Resource first) {
+    return orderings.get().get(first);
   }
 
-  /** Capacity has a rule of its own. Of two serialized actions either may have begun first. */
-  private ListMultimap<Object, Order> index() {
-    ListMultimap<Object, Order> index = MultimapBuilder.linkedHashKeys().arrayListValues().build();
-    for (Order order : agenda.orders()) {
-      Action point = order.first().action();
-      if (Order.has(order.flags(), Relation.IF_ON_SAME_NODE_OR_TARGET)) {
+  /** Omits capacity orderings, which have their own rule. Serializations count both ways. */
+  private ListMultimap<Object, Ordering> index() {
+    ListMultimap<Object, Ordering> index =
+        MultimapBuilder.linkedHashKeys().arrayListValues().build();
+    for (Ordering ordering : agenda.orderings()) {
+      Action point = ordering.first().action();
+      if (Ordering.has(ordering.flags(), Relation.IF_ON_SAME_NODE_OR_TARGET)) {
         continue;
       }
       if (point == null) {
-        index.put(requireNonNull(order.first().resource()), order);
+        index.put(requireNonNull(ordering.first().resource()), ordering);
       } else if (point.pseudo() && point.resource() == null) {
-        index.put(point, order);
+        index.put(point, ordering);
       }
-      Resource then = order.then().resource();
-      if (then != null && Order.has(order.flags(), Relation.SERIALIZE)) {
+      Resource then = ordering.then().resource();
+      if (then != null && Ordering.has(ordering.flags(), Relation.SERIALIZE)) {
         index.put(
-            then, new Order(/* first= */ order.then(), /* then= */ order.first(), order.flags()));
+            then,
+            new Ordering(
+                /* first= */ ordering.then(), /* then= */ ordering.first(), ordering.flags()));
       }
     }
     return index;
   }
 
-  /**
-   * The members before one that stops wait for it, also across members that are stopped already.
-   */
+  /** Earlier group members wait for a member's stop, also across members that are stopped. */
   private void inGroup(Begun begun) {
     Resource group = begun.resource.parent();
-    if (begun.task.equals("stop")
+    if (begun.task == Task.STOP
         && group != null
         && group.isGroup()
         && group.metaIs(ResourceOption.ORDERED, true)) {
@@ -278,11 +277,11 @@ final class BegunLinks {
                   member.anonymousInstance()
                       ? agenda.of(member.nameOnNodes(), begun.node)
                       : agenda.of(member))
-              .filter(one -> one.is("stop") || one.is("start") || one.is("migrate_to")));
+              .filter(one -> one.is(Task.STOP) || one.is(Task.START) || one.is(Task.MIGRATE_TO)));
     }
   }
 
-  /** The numbers of anonymous instances change between plans, so each operation holds all. */
+  /** Anonymous instances are renumbered between plans, so all instances wait for the operation. */
   private void inOrderedClone(Begun begun) {
     Resource clone = begun.resource.top();
     if (clone.isClone() && clone.ordered() && changesRole(begun.task)) {
@@ -301,7 +300,8 @@ final class BegunLinks {
     Resource connection = node.connection();
     Stream.concat(Stream.ofNullable(connection), node.machine().stream())
         .flatMap(agenda::of)
-        .filter(one -> one.is("stop") || (one.is("migrate_to") && one.resource() == connection))
+        .filter(
+            one -> one.is(Task.STOP) || (one.is(Task.MIGRATE_TO) && one.resource() == connection))
         .forEach(one -> agenda.order(ends.stream(), one));
   }
 }

@@ -2,34 +2,36 @@ package io.systole.scheduler.ordering;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
 import java.util.BitSet;
 import java.util.List;
 
 /**
- * Finds the orderings that restart a resource for a clone to which nothing happens.
+ * Finds the orderings that would restart a resource because of a clone that does not change.
  *
- * <p>An instance that has a node and cannot start makes its clone's start needed in every plan. As
- * long as another instance runs, that start is possible, so what follows the clone would be
- * restarted in every plan, too. Which starts are impossible is known only after propagation.
+ * <p>An assigned instance that cannot start makes its clone's start required in every plan. While
+ * another instance runs, that start is runnable, so the clone's dependents would restart in every
+ * plan, too. The unrunnable starts are known only after propagation.
  */
 final class BlockedCloneStarts {
 
-  private static final ImmutableSet<String> CHANGES =
-      ImmutableSet.of("start", "stop", "promote", "demote", "migrate_to", "migrate_from");
+  private static final ImmutableSet<Task> CHANGES =
+      ImmutableSet.of(
+          Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM);
 
   private final ActionGraph graph;
 
   /** By the index of an outermost resource: a part of it should start and cannot. */
   private final BitSet stuck = new BitSet();
 
-  /** Likewise: a part of it changes its state. */
+  /** By the index of an outermost resource: a part of it changes its state. */
   private final BitSet changing = new BitSet();
 
-  /** Likewise: a part of it stops. */
+  /** By the index of an outermost resource: a part of it stops. */
   private final BitSet stopping = new BitSet();
 
   BlockedCloneStarts(ActionGraph propagated) {
@@ -38,14 +40,15 @@ final class BlockedCloneStarts {
     stuck.andNot(changing);
   }
 
-  boolean restartBy(List<Order> orders) {
-    return !stuck.isEmpty() && orders.stream().anyMatch(this::restarts);
+  boolean restartBy(List<Ordering> orderings) {
+    return !stuck.isEmpty() && orderings.stream().anyMatch(this::restarts);
   }
 
-  /** The orderings, of which those that restart in vain now only order and block. */
-  List<Order> weaken(List<Order> orders) {
-    return orders.stream()
-        .map(order -> restarts(order) ? order.without(Relation.FIRST_IMPLIES_THEN) : order)
+  /** Returns the orderings, where those that cause needless restarts only order and block. */
+  List<Ordering> weaken(List<Ordering> orderings) {
+    return orderings.stream()
+        .map(ordering ->
+            restarts(ordering) ? ordering.without(Relation.FIRST_IMPLIES_THEN) : ordering)
         .collect(ImmutableList.toImmutableList());
   }
 
@@ -60,31 +63,31 @@ final class BlockedCloneStarts {
     int top = resource.top().index();
     if (graph.flags.has(action, Flags.RUNNABLE)) {
       changing.set(top);
-      if (action.is("stop")) {
+      if (action.is(Task.STOP)) {
         stopping.set(top);
       }
-    } else if (action.is("start")) {
+    } else if (action.is(Task.START)) {
       stuck.set(top);
     }
   }
 
-  private boolean restarts(Order order) {
-    Resource first = order.first().resource();
-    Resource then = order.then().resource();
+  private boolean restarts(Ordering ordering) {
+    Resource first = ordering.first().resource();
+    Resource then = ordering.then().resource();
     return first != null
         && then != null
         && first.isClone()
         && stuck.get(first.index())
         && stopping.get(then.top().index())
-        && Order.has(order.flags(), Relation.FIRST_IMPLIES_THEN)
-        && canStart(first, order.first())
-        && canStart(then, order.then())
+        && Ordering.has(ordering.flags(), Relation.FIRST_IMPLIES_THEN)
+        && canStart(first, ordering.first())
+        && canStart(then, ordering.then())
         && !Interleaving.pairsStarts(first, then);
   }
 
-  /** Where a start is impossible, the ordering is what stops the resource that waits for it. */
-  private boolean canStart(Resource resource, Order.End end) {
-    Action start = end.task().equals("start") ? graph.first(resource, "start", null) : null;
+  /** If a start is unrunnable, the ordering must stay, since it stops the dependent resource. */
+  private boolean canStart(Resource resource, Ordering.End end) {
+    Action start = end.task() == Task.START ? graph.first(resource, Task.START, null) : null;
     return start != null && graph.flags.has(start, Flags.RUNNABLE);
   }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.systole.cib.history.Duty;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  */
 record Cleanups(Agenda agenda, DutyStatement duties) {
   void order() {
-    agenda.all(one -> one.is("clear_failcount")).forEach(this::order);
+    agenda.all(one -> one.is(Task.CLEAR_FAIL_COUNT)).forEach(this::order);
   }
 
   private void order(Action cleanup) {
@@ -24,11 +25,12 @@ record Cleanups(Agenda agenda, DutyStatement duties) {
     Node node = requireNonNull(cleanup.node());
     List<Action> exits =
         agenda.subjects.named(resource.nameOnNodes()).stream()
-            .flatMap(one -> Stream.concat(agenda.calls(one, "demote"), agenda.calls(one, "stop")))
+            .flatMap(
+                one -> Stream.concat(agenda.calls(one, Task.DEMOTE), agenda.calls(one, Task.STOP)))
             .filter(one -> one.resource() == null || agenda.isOrder(one))
             .distinct()
             .toList();
-    // The clean-up of a deleted resource would come first, and it may need a new connection.
+    // A deleted resource's clean-up is ordered before its stop, but may need a new connection.
     exits.forEach(one -> agenda.free(one, cleanup::equals));
     exits.forEach(one -> agenda.hold(List.of(one), Stream.of(cleanup)));
     agenda.holdActivations(List.of(cleanup), agenda.of(resource.nameOnNodes()));

@@ -1,13 +1,14 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lets the stop of a machine begin that fences its guest. It does not wait for what needs that
- * fencing, such as the stop of a clone with an instance in the guest.
+ * Breaks cycles around the stop of a machine that fences its guest. The stop does not wait for
+ * actions that need this fencing, such as the stop of a clone with an instance in the guest.
  */
 final class GuestCycles {
 
@@ -19,12 +20,12 @@ final class GuestCycles {
     this.waits = new Waits(ordered, inputs::awaited);
   }
 
-  /** The links that are not to be waited for. */
+  /** The links to drop. */
   List<Link> find() {
     List<Link> dropped = new ArrayList<>();
     for (Action action : ordered.all()) {
       Node node = action.node();
-      if (action.is("stonith") && node != null && node.isGuest()) {
+      if (action.is(Task.FENCE) && node != null && node.isGuest()) {
         for (Link link : ordered.before(action)) {
           dropped.addAll(inTheWay(link.first(), action));
         }
@@ -35,7 +36,7 @@ final class GuestCycles {
 
   private List<Link> inTheWay(Action stop, Action fencing) {
     return ordered.before(stop).stream()
-        .filter(link -> stop.is("stop") && waits.through(link, fencing))
+        .filter(link -> stop.is(Task.STOP) && waits.through(link, fencing))
         .toList();
   }
 }

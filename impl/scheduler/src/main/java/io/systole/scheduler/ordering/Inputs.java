@@ -1,7 +1,8 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -12,17 +13,17 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Which actions are in the graph, and which of the links between them. */
+/** Decides which actions are in the graph, and which links between them become inputs. */
 public final class Inputs {
 
   private static final int HARMLESS =
-      Order.bits(
+      Ordering.bits(
           Relation.ORDERED,
           Relation.FIRST_IMPLIES_THEN_GRAPHED,
           Relation.THEN_IMPLIES_FIRST_GRAPHED);
-  private static final int MERELY_ORDERED = Order.bits(Relation.ORDERED);
-  private static final int REQUIRED_HERE = Order.bits(Relation.IF_REQUIRED_ON_SAME_NODE);
-  private static final int HERE_OR_TARGET = Order.bits(Relation.IF_ON_SAME_NODE_OR_TARGET);
+  private static final int MERELY_ORDERED = Ordering.bits(Relation.ORDERED);
+  private static final int REQUIRED_HERE = Ordering.bits(Relation.IF_REQUIRED_ON_SAME_NODE);
+  private static final int HERE_OR_TARGET = Ordering.bits(Relation.IF_ON_SAME_NODE_OR_TARGET);
 
   private final OrderedActions ordered;
 
@@ -49,10 +50,10 @@ public final class Inputs {
     }
     Resource resource = action.resource();
     boolean unmanaged = resource != null && !ordered.actions().assignment().managed(resource);
-    if (unmanaged && !action.is("monitor") && action.interval() == 0) {
+    if (unmanaged && !action.is(Task.MONITOR) && action.interval() == 0) {
       return false;
     }
-    if (ordered.pseudo(action) || action.is("stonith") || action.is("do_shutdown")) {
+    if (ordered.pseudo(action) || action.is(Task.FENCE) || action.is(Task.SHUTDOWN)) {
       return true;
     }
     Node node = action.node();
@@ -65,7 +66,7 @@ public final class Inputs {
     return ordered.actions().conditions().clean(node);
   }
 
-  /** The actions in the graph for which one waits. */
+  /** The actions in the graph for which the given action waits. */
   public Stream<Action> of(Action action) {
     return ordered.before(action).stream().filter(this::awaited).map(Link::first);
   }
@@ -80,12 +81,12 @@ public final class Inputs {
     return found;
   }
 
-  /** Whether first is in the graph, and then has to wait for it. */
+  /** Whether the link's first action is in the graph, and its second action has to wait for it. */
   public boolean awaited(Link link) {
     return counts(link) && inGraph(link.first());
   }
 
-  /** Whether then has to wait for first, provided that first is in the graph. */
+  /** Whether the link's second action has to wait, provided that the first is in the graph. */
   public boolean counts(Link link) {
     Action first = link.first();
     int flags = link.flags();
@@ -106,7 +107,7 @@ public final class Inputs {
     if (link.has(Relation.IF_FIRST_UNMIGRATABLE) && ordered.migratable(first)) {
       return false;
     }
-    if (isMerelyOrdered(link) && first.is("stop") && ordered.migratable(first)) {
+    if (isMerelyOrdered(link) && first.is(Task.STOP) && ordered.migratable(first)) {
       // A plain ordering need not wait for the end of a live migration.
       return false;
     }
@@ -128,7 +129,7 @@ public final class Inputs {
   private boolean isLeftToInstances(Link link) {
     Resource first = link.first().resource();
     Resource then = link.then().resource();
-    String task = link.then().task();
+    Task task = link.then().task();
     return first != null
         && then != null
         && Interleaving.standsAlone(first, then, task)
@@ -142,23 +143,23 @@ public final class Inputs {
     return link.flags() == MERELY_ORDERED;
   }
 
-  /** Whether a link only lets a node get rid of one load before it takes another. */
+  /** Whether a link only makes an action wait until capacity is freed on a node. */
   public static boolean isForLoad(Link link) {
     return link.flags() == HERE_OR_TARGET;
   }
 
-  /** Whether an ordering depends on places, and these two are not where it would count. */
+  /** Whether a link holds only on one node, and does not count for its two actions. */
   public boolean elsewhere(Link link) {
     return (link.flags() == HERE_OR_TARGET || link.flags() == REQUIRED_HERE)
         && ordered.runnable(link.first())
         && !counts(link);
   }
 
-  /** For a migration the place that counts is where it goes, not where it is run. */
+  /** For a migration the target node counts, not the node that runs the action. */
   private boolean concernsTarget(Link link) {
     Node freed = link.first().node();
     Resource resource = link.then().resource();
-    if (resource != null && link.then().is("migrate_to")) {
+    if (resource != null && link.then().is(Task.MIGRATE_TO)) {
       return freed != null && freed == ordered.actions().assignment().node(resource);
     }
     return freed != null && freed == link.then().node() && !ordered.optional(link.first());
@@ -173,7 +174,7 @@ public final class Inputs {
         && first != then
         && first.status().failed()
         && !ordered.actions().assignment().managed(first)
-        && link.first().is("stop")
+        && link.first().is(Task.STOP)
         && then.isClone();
   }
 }

@@ -1,6 +1,7 @@
 package io.systole.scheduler.ordering;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.preferences.Relation;
@@ -11,13 +12,13 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Orders each instance of a clone after only that instance of another which is on its node. */
+/** Orders each instance of a clone only after the other clone's instance on the same node. */
 final class Interleaving {
 
   private final ActionGraph graph;
   private final Propagation propagation;
 
-  /** Where an instance without a node looks for its partner. */
+  /** The nodes, emptiest first, on which an unassigned instance looks for its partner. */
   private final List<Node> emptiestFirst;
 
   Interleaving(ActionGraph graph, Propagation propagation) {
@@ -35,7 +36,7 @@ final class Interleaving {
     return a != null && b != null && mayPair(a, b) && (goesDown(then) ? a : b).interleave();
   }
 
-  /** Whether an ordering of the two, in one direction or the other, is one of their instances. */
+  /** Whether an ordering of the two resources, in either direction, applies per instance. */
   static boolean mayPair(Resource a, Resource b) {
     return a != b && collective(a) && collective(b) && (a.interleave() || b.interleave());
   }
@@ -49,12 +50,12 @@ final class Interleaving {
    * Whether the links between instances replace the one between two clones, if both ends have this
    * task. Notifications tie all instances together.
    */
-  static boolean standsAlone(Resource first, Resource then, String task) {
+  static boolean standsAlone(Resource first, Resource then, Task task) {
     return first != then
         && isOnePerNode(first)
         && isOnePerNode(then)
         && !first.notifies()
-        && (task.equals("start") ? then.interleave() : task.equals("stop") && first.interleave());
+        && (task == Task.START ? then.interleave() : task == Task.STOP && first.interleave());
   }
 
   private static boolean isOnePerNode(Resource resource) {
@@ -65,16 +66,16 @@ final class Interleaving {
     return resource.isClone() || resource.isBundle();
   }
 
-  /** Of a replica what runs in it is waited for, unless it is its end. */
+  /** In a bundle, the resource to wait for is the content, but for a stop the container. */
   private static Resource waitedFor(Action first, Resource collective, Resource instance) {
-    boolean ends = first.is("stop") || first.is("stopped");
+    boolean ends = first.is(Task.STOP) || first.is(Task.STOPPED);
     return ends ? instance : content(collective, instance);
   }
 
-  /** Of a replica the container waits, unless it is for a role. */
+  /** In a bundle, the container waits, but for a promotion or demotion the content. */
   private static Resource waiting(Action then, Resource collective, Resource instance) {
     return switch (then.task()) {
-      case "promote", "promoted", "demote", "demoted" -> content(collective, instance);
+      case PROMOTE, PROMOTED, DEMOTE, DEMOTED -> content(collective, instance);
       default -> instance;
     };
   }
@@ -90,12 +91,12 @@ final class Interleaving {
   }
 
   private static boolean goesDown(Action action) {
-    return action.is("stop") || action.is("demote");
+    return action.is(Task.STOP) || action.is(Task.DEMOTE);
   }
 
   private static boolean hasGoneDown(Action action) {
-    String task = CollectiveActions.taskTold(action);
-    return task.equals("stopped") || task.equals("demoted");
+    Task task = CollectiveActions.reportedTask(action);
+    return task == Task.STOPPED || task == Task.DEMOTED;
   }
 
   void apply(Relation relation, Propagation.Pair pair, @Nullable Node node) {
@@ -123,7 +124,8 @@ final class Interleaving {
               waitedFor,
               CollectiveActions.partTask(pair.first(), waitedFor),
               waitedFor == match ? node : null);
-      Action then = graph.first(waiting, pair.then().task(), waiting == instance ? node : null);
+      Action then =
+          graph.first(waiting, pair.then().operation(), waiting == instance ? node : null);
       if (first == null || then == null) {
         continue;
       }
@@ -163,7 +165,7 @@ final class Interleaving {
     return null;
   }
 
-  /** Where it will be, which for what has been withdrawn is nowhere. */
+  /** The assigned node of a resource; null if the resource has been withdrawn. */
   private @Nullable Node location(Resource resource) {
     if (resource.isPrimitive()) {
       return graph.withdrawn.contains(resource) ? null : graph.actions.assignment().node(resource);

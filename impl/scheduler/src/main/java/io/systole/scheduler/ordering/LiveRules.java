@@ -13,6 +13,7 @@ import io.systole.cib.history.Intent;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.preferences.Families;
 import io.systole.scheduler.state.Digests;
@@ -20,7 +21,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
 import io.systole.scheduler.state.Role;
-import io.systole.scheduler.underway.Doubt;
+import io.systole.scheduler.underway.PossiblyActive;
 import io.systole.scheduler.underway.Subjects;
 import io.systole.scheduler.underway.UnderWay;
 import java.util.ArrayList;
@@ -29,11 +30,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The last step of the ordering of a live plan: it takes in the entries of the ledger. */
+/** The last step of ordering a live plan: it merges the entries of the ledger into the plan. */
 final class LiveRules {
 
-  private static final ImmutableSet<String> ENDING_MONITORS =
-      ImmutableSet.of("start", "stop", "promote", "demote", "reload-agent");
+  private static final ImmutableSet<Task> ENDING_MONITORS =
+      ImmutableSet.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.RELOAD_AGENT);
 
   private final Agenda agenda;
   private final Bookkeeping ledger;
@@ -63,7 +64,7 @@ final class LiveRules {
     }
     underWay.single().forEach(this::adopt);
     migrations.add();
-    underWay.doubts().forEach(this::resolve);
+    underWay.possiblyActive().forEach(this::resolve);
     migrations.orderStops();
     begun.conclude();
     guests.awaitConnections(begun);
@@ -92,16 +93,17 @@ final class LiveRules {
     Action end = ledger.begun(intent);
     boolean foreseen;
     if (call.hasEffect()) {
-      resource.ifPresent(one -> begun.add(new BegunLinks.Begun(one, call.operation(), node, end)));
+      resource.ifPresent(one -> begun.add(new BegunLinks.Begun(one, call.task(), node, end)));
       foreseen =
           underWay.isForeseen(intent)
-              && (call.is("stop") || call.is("notify") || hasSameParameters(intent))
+              && (call.is(Task.STOP) || call.is(Task.NOTIFY) || hasSameParameters(intent))
               && !hidesParameters(call);
     } else {
       foreseen = takeOver(intent, node, end);
       resource.filter(_ -> call.recurs()).ifPresent(one -> awaitScore(one.top(), end));
       if (!foreseen && call.isProbe() && underWay.isClaimed(call.resource(), call.node().value())) {
-        resource.ifPresent(one -> begun.keepBases(new BegunLinks.Begun(one, "monitor", node, end)));
+        resource.ifPresent(
+            one -> begun.keepBases(new BegunLinks.Begun(one, Task.MONITOR, node, end)));
       }
     }
     begun.uses(node, end);
@@ -117,15 +119,15 @@ final class LiveRules {
           firstMonitor,
           agenda
               .within(clone)
-              .filter(one ->
-                  one.is("promote") || agenda.meta(one, "notify_operation").equals("promote")));
+              .filter(one -> one.is(Task.PROMOTE) || agenda.notified(one) == Task.PROMOTE));
     }
   }
 
   /** After a refresh, only the result of a demotion shows the parameters in use. */
   private boolean hidesParameters(Intent.Call call) {
     Subjects present = underWay.subjects();
-    return call.is("demote") && present.last(call.resource(), present.node(call.node())).isEmpty();
+    return call.is(Task.DEMOTE)
+        && present.last(call.resource(), present.node(call.node())).isEmpty();
   }
 
   private boolean hasSameParameters(Intent intent) {
@@ -133,8 +135,8 @@ final class LiveRules {
   }
 
   /**
-   * Nothing is assumed of a probe or a monitor, so the plan has it again. Lets that action wait for
-   * the running one. Returns whether the plan expects the same of it.
+   * The plan assumes no result of a running probe or monitor, and so repeats it. Makes the planned
+   * action wait for the running call instead. Returns whether both expect the same result.
    */
   private boolean takeOver(Intent intent, Node node, Action end) {
     Intent.Call call = intent.call();
@@ -147,7 +149,7 @@ final class LiveRules {
     }
     Optional<Action> same =
         planned.stream()
-            .filter(one -> agenda.isOrder(one, call.operation()))
+            .filter(one -> agenda.isOrder(one) && one.operation().equals(call.operation()))
             .filter(one -> !agenda.ordered.marks(one).contains(LedgerMarks.REPLANS))
             .filter(one -> one.interval() == call.intervalMillis())
             .filter(one ->
@@ -161,28 +163,32 @@ final class LiveRules {
     return same.isPresent();
   }
 
-  /** A stop ends a doubt only if it comes after the operation that is in doubt. */
-  private void resolve(Doubt doubt) {
-    String name = doubt.call().resource();
-    List<Intent> open = doubt.entries().stream().filter(Intent::isOpen).toList();
+  /**
+   * A resource is known to be inactive only if its stop follows the operation whose outcome is
+   * unknown.
+   */
+  private void resolve(PossiblyActive candidate) {
+    String name = candidate.call().resource();
+    List<Intent> open = candidate.entries().stream().filter(Intent::isOpen).toList();
     List<Action> stops = new ArrayList<>();
     boolean ends = open.stream().allMatch(this::ends);
-    for (Node node : Lists.transform(doubt.openNodes(underWay), agenda.subjects::node)) {
+    for (Node node : Lists.transform(candidate.openNodes(underWay), agenda.subjects::node)) {
       ends &=
-          agenda.of(name, node).anyMatch(one -> one.is("stop"))
+          agenda.of(name, node).anyMatch(one -> one.is(Task.STOP))
               || !agenda.subjects.runs(name, node);
       agenda.of(name, node).filter(Action::takesDown).forEach(stops::add);
     }
     for (Action stop : Iterables.filter(stops, agenda::isOrder)) {
       agenda.order(
           open.stream()
-              .filter(one -> !(one.call().is("stop") && underWay.runs(one)))
+              .filter(one -> !(one.call().is(Task.STOP) && underWay.runs(one)))
               .map(this::endOf),
           stop);
     }
-    ledger.keep(doubt.entries(), stops);
+    ledger.keep(candidate.entries(), stops);
     if (ends) {
-      agenda.order(open.stream().map(this::endOf), ledger.release(name, doubt.entries(), stops));
+      agenda.order(
+          open.stream().map(this::endOf), ledger.release(name, candidate.entries(), stops));
     }
   }
 
@@ -203,11 +209,11 @@ final class LiveRules {
    * after the demotion of its members.
    */
   private void holdPromotions() {
-    for (Action promote : agenda.all(one -> agenda.isOrder(one, "promote"))) {
+    for (Action promote : agenda.all(one -> agenda.isOrder(one, Task.PROMOTE))) {
       Set<Action> earlier = agenda.ordered.inputs().upTo(List.of(promote));
       agenda
           .within(requireNonNull(promote.resource()).top())
-          .filter(one -> one.is("demote") && requireNonNull(one.resource()).isPrimitive())
+          .filter(one -> one.is(Task.DEMOTE) && requireNonNull(one.resource()).isPrimitive())
           .filter(one -> one.node() != promote.node() && !earlier.contains(one))
           .forEach(one -> agenda.hold(List.of(one), Stream.of(promote)));
     }
@@ -215,7 +221,7 @@ final class LiveRules {
 
   /** A reload before a stop serves only a migration, which the ordering may have ruled out. */
   private boolean reloadsInVain(Action action) {
-    if (!agenda.isOrder(action, "reload-agent")) {
+    if (!agenda.isOrder(action, Task.RELOAD_AGENT)) {
       return false;
     }
     List<Action> there =
@@ -223,18 +229,18 @@ final class LiveRules {
             .of(requireNonNull(action.resource()))
             .filter(one -> one.node() == action.node())
             .toList();
-    return there.stream().anyMatch(one -> agenda.isOrder(one, "stop"))
-        && there.stream().noneMatch(one -> agenda.isOrder(one, "migrate_to"));
+    return there.stream().anyMatch(one -> agenda.isOrder(one, Task.STOP))
+        && there.stream().noneMatch(one -> agenda.isOrder(one, Task.MIGRATE_TO));
   }
 
-  /** The reload of a primary is recorded as a promotion, and would hide that another is owed. */
+  /** The reload of a primary is recorded as a promotion, and would hide an owed promotion. */
   private void promoteBeforeReloads() {
-    for (Action reload : agenda.all(one -> agenda.isOrder(one, "reload-agent"))) {
+    for (Action reload : agenda.all(one -> agenda.isOrder(one, Task.RELOAD_AGENT))) {
       Resource resource = requireNonNull(reload.resource());
       if (resource.status().role() == Role.PROMOTED
-          && !agenda.ordered.isPlanned(resource, "demote")) {
+          && !agenda.ordered.isPlanned(resource, Task.DEMOTE)) {
         for (Action promote :
-            agenda.of(resource).filter(one -> agenda.isOrder(one, "promote")).toList()) {
+            agenda.of(resource).filter(one -> agenda.isOrder(one, Task.PROMOTE)).toList()) {
           agenda.free(promote, reload::equals);
           agenda.putMeta(promote, ImmutableMap.of(LedgerMarks.AS_STARTED, "true"));
           agenda.hold(List.of(promote), Stream.of(reload));
@@ -248,13 +254,13 @@ final class LiveRules {
     for (Resource orphan : agenda.cluster.resources()) {
       if (orphan.orphan() && orphan.isPrimitive()) {
         agenda.holdActivations(
-            agenda.calls(orphan, "stop").toList(),
-            agenda.of(orphan.nameOnNodes()).filter(one -> one.is("start")));
+            agenda.calls(orphan, Task.STOP).toList(),
+            agenda.of(orphan.nameOnNodes()).filter(one -> one.is(Task.START)));
       }
     }
   }
 
-  /** No action has to wait for these entries. */
+  /** Releases the remaining entries of the ledger, for which no action has to wait. */
   private void releaseTheRest() {
     for (Intent intent : underWay.entries()) {
       if (!ledger.isKept(intent) && (!intent.isOpen() || (intent.kept() && ends(intent)))) {
@@ -273,7 +279,7 @@ final class LiveRules {
   private boolean repeatsDemotion(Action action) {
     Resource resource = action.resource();
     Node node = action.node();
-    if (resource == null || node == null || !resource.orphan() || !action.is("demote")) {
+    if (resource == null || node == null || !resource.orphan() || !action.is(Task.DEMOTE)) {
       return false;
     }
     ResourceStatus.History history = resource.status().histories().get(node);
@@ -282,13 +288,13 @@ final class LiveRules {
             .flatMap(known -> known.entries().reversed().stream())
             .filter(entry -> entry.intervalMillis() == 0 || entry.rc() != OcfResult.OK)
             .limit(1)
-            .anyMatch(last -> last.rc() == OcfResult.OK && !last.task().equals("promote"));
+            .anyMatch(last -> last.rc() == OcfResult.OK && last.task() != Task.PROMOTE);
   }
 
   /** A claim has the role also after a refresh has erased the history. */
   private boolean isClaimedUnpromoted(String name, Node node) {
     return underWay.entriesOf(name).stream()
-            .noneMatch(one -> one.call().is("promote") && isOn(one.call().node(), node))
+            .noneMatch(one -> one.call().is(Task.PROMOTE) && isOn(one.call().node(), node))
         && underWay.claims().stream()
             .filter(one -> one.resource().equals(name) && isOn(one.node(), node))
             .anyMatch(one -> one.role() != Claim.Role.PROMOTED);
@@ -298,7 +304,7 @@ final class LiveRules {
     return NodeName.same(name.value(), node.name());
   }
 
-  /** The history of one node may call for a stop or demotion on another until all is done. */
+  /** Whether the recovery has done this stop or demotion, which another node's history demands. */
   private boolean repeatsDuty(Action action) {
     return action.takesDown()
         && agenda.isOrder(action)
@@ -309,13 +315,13 @@ final class LiveRules {
                 requireNonNull(action.resource()), action.task(), requireNonNull(action.node()));
   }
 
-  /** A node that has left counts as empty, so it first has to report all that it runs. */
+  /** A node that has left counts as empty, so its shutdown waits for all its operations. */
   private void holdShutdowns() {
-    for (Action shutdown : agenda.all(one -> one.is("do_shutdown"))) {
+    for (Action shutdown : agenda.all(one -> one.is(Task.SHUTDOWN))) {
       Node node = requireNonNull(shutdown.node());
       agenda.order(
           agenda.all(one -> one.node() == node && agenda.isOrder(one)).stream()
-              .filter(one -> !one.is("notify") && one.interval() == 0),
+              .filter(one -> !one.is(Task.NOTIFY) && one.interval() == 0),
           shutdown);
       agenda.order(
           underWay.entries().stream()
@@ -327,7 +333,7 @@ final class LiveRules {
     }
   }
 
-  /** The starts and promotions that may rely on an unmanaged resource which a node takes along. */
+  /** The starts and promotions that may rely on an unmanaged resource on a leaving node. */
   private Stream<Action> activationsBeside(Node leaving) {
     List<Resource> left =
         leaving.running().stream().filter(one -> !agenda.assignment().managed(one)).toList();
@@ -340,7 +346,7 @@ final class LiveRules {
         .filter(one -> heads.contains(families.representative(requireNonNull(one.resource()))));
   }
 
-  /** Another site or partition may start these resources, so their stops can't wait for a place. */
+  /** Another site or partition may start these resources, so their stops wait for no free slot. */
   private void markUrgent() {
     boolean all = agenda.stopsForQuorum();
 

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import io.systole.cib.history.Intent;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.underway.Subjects;
@@ -20,14 +21,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The entries of one task of a clone with notifications: those before, the operations, those after.
+ * The ledger's entries for one task of a clone: pre-notifications, operations, post-notifications.
  *
  * @param owner the clone
- * @param entries those that have ended or will end with a result
+ * @param entries the entries that have ended or will end with a result
  */
-record NotificationRound(Resource owner, String task, List<Intent> entries) {
-  /** In the order in which a plan has them. */
-  static final ImmutableList<String> TASKS = ImmutableList.of("demote", "stop", "start", "promote");
+record NotificationRound(Resource owner, Task task, List<Intent> entries) {
+  /** The tasks with notifications, in the order in which a plan runs them. */
+  static final ImmutableList<Task> TASKS =
+      ImmutableList.of(Task.DEMOTE, Task.STOP, Task.START, Task.PROMOTE);
 
   private static final Splitter WORDS = Splitter.on(' ').omitEmptyStrings();
 
@@ -43,19 +45,21 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
     }
   }
 
-  static String taskOf(Intent intent) {
-    return intent.call().is("notify") ? intent.meta("notify_operation") : intent.call().operation();
+  static Task taskOf(Intent intent) {
+    return intent.call().is(Task.NOTIFY)
+        ? Task.of(intent.meta("notify_operation"))
+        : intent.call().task();
   }
 
   /** The notifications of the type {@code pre} or {@code post}. */
   Stream<Intent> notifications(String type) {
     return entries.stream()
-        .filter(one -> one.call().is("notify") && one.meta("notify_type").equals(type));
+        .filter(one -> one.call().is(Task.NOTIFY) && one.meta("notify_type").equals(type));
   }
 
   /** The instances for which the variables of a notification announce the task, with their ids. */
   Map<Place, String> announced(UnaryOperator<String> variables) {
-    return listed(task, variables);
+    return listed(task.word(), variables);
   }
 
   /** Whether a plan may add further operations: nothing has failed, and the end is not reported. */
@@ -67,14 +71,14 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
   /** The instances that were active when the round began, and whose nodes were fenced since. */
   Map<Place, String> lost(Predicate<Place> gone) {
     Map<Place, String> active = listed("active");
-    if (!task.equals("demote")) {
-      active.keySet().removeAll(listed("stop").keySet());
+    if (task != Task.DEMOTE) {
+      active.keySet().removeAll(listed(Task.STOP.word()).keySet());
     }
     active.keySet().removeIf(place -> !gone.test(place) || hasFailed(place));
     return active;
   }
 
-  /** Whether an instance has been notified that the task is to come for all these. */
+  /** Whether the receiver has had a pre-notification that announces all these subjects. */
   boolean hasAnnounced(Set<Place> subjects, Place receiver) {
     return notifications("pre")
         .anyMatch(sent ->
@@ -92,7 +96,7 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
         .anyMatch(one -> one.stage() == Intent.Stage.FAILED && Place.of(one).equals(place));
   }
 
-  /** The instances that any entry has in one of its lists. */
+  /** The instances that any entry has in the named notification list, with their ids. */
   Map<Place, String> listed(String list) {
     Map<Place, String> all = new LinkedHashMap<>();
     entries.stream()
@@ -116,9 +120,9 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
 
   /** The instances that the task has reached: by an operation, or by the fencing of their node. */
   Map<Place, String> reached(Predicate<Place> gone) {
-    Map<Place, String> announced = listed(task);
+    Map<Place, String> announced = listed(task.word());
     Map<Place, String> reached = new LinkedHashMap<>();
-    if (task.equals("stop") || task.equals("demote")) {
+    if (task == Task.STOP || task == Task.DEMOTE) {
       reached.putAll(Maps.filterKeys(announced, gone::test));
     }
     for (Intent operation : entries) {
@@ -131,8 +135,8 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
   }
 
   /**
-   * The variables for a notification about these instances. As in Pacemaker they show the clone as
-   * it was before the round. If no entry has them, they show the present.
+   * The variables for a notification about these instances. As in Pacemaker, they show the clone
+   * before the round. If no entry has variables, they show the present state.
    */
   Map<String, String> variables(String type, Map<Place, String> reached, OrderedActions ordered) {
     Map<String, String> all =
@@ -152,10 +156,11 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
         "notify_" + task + "_uname",
         String.join(" ", Lists.transform(sorted, one -> one.getKey().node)));
     all.put("notify_type", type);
-    all.put("notify_operation", task);
+    all.put("notify_operation", task.word());
     all.put("notify_key_type", type);
     all.put(
-        "notify_key_operation", type.equals("post") ? CollectiveActions.completion(task) : task);
+        "notify_key_operation",
+        (type.equals("post") ? CollectiveActions.completion(task) : task).word());
     return all;
   }
 }

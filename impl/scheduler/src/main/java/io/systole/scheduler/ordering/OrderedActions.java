@@ -3,10 +3,11 @@ package io.systole.scheduler.ordering;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.graph.LedgerMarks;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionReason;
 import io.systole.scheduler.actions.Actions;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import io.systole.scheduler.underway.OpenClaims;
@@ -17,10 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The actions with what is needed, possible and in which order. The fifth phase's value. */
+/** The actions with their final flags and links. Result of the fifth phase. */
 public final class OrderedActions {
 
-  /** A chain takes a further pass for each clone in it that has {@link BlockedCloneStarts}. */
+  /** Each clone with {@link BlockedCloneStarts} in a chain of orderings takes a further pass. */
   private static final int MAX_PASSES = 5;
 
   private final ActionGraph graph;
@@ -28,31 +29,31 @@ public final class OrderedActions {
   private List<OpenClaims.Open> unsettled = List.of();
 
   private OrderedActions(
-      Actions actions, List<Order> asked, Optional<UnderWay> underWay, List<Action> cancelled) {
-    List<Order> orders = asked;
-    ActionGraph last = propagate(new ActionGraph(actions, orders, underWay), cancelled);
+      Actions actions, List<Ordering> asked, Optional<UnderWay> underWay, List<Action> cancelled) {
+    List<Ordering> orderings = asked;
+    ActionGraph last = propagate(new ActionGraph(actions, orderings, underWay), cancelled);
     for (int pass = 1; pass < MAX_PASSES; pass++) {
       BlockedCloneStarts vain = new BlockedCloneStarts(last);
-      if (!vain.restartBy(orders)) {
+      if (!vain.restartBy(orderings)) {
         break;
       }
-      orders = vain.weaken(orders);
-      last = propagate(new ActionGraph(actions, orders, underWay), cancelled);
+      orderings = vain.weaken(orderings);
+      last = propagate(new ActionGraph(actions, orderings, underWay), cancelled);
     }
     new Notifications(last).add();
     this.graph = last;
     this.inputs = new Inputs(this);
   }
 
-  /** Resources to which nothing happens may have no links. */
+  /** Orders the actions. Unchanged resources may get no links. */
   public static OrderedActions of(Actions actions) {
     return new OrderedActions(
         actions, UnchangedResources.ordersThatMatter(actions), Optional.empty(), List.of());
   }
 
-  /** The same actions and flags, with the links that have no effect, too. */
+  /** Orders the actions, and also creates the links that have no effect. */
   public static OrderedActions withAllLinks(Actions actions) {
-    return new OrderedActions(actions, actions.orders(), Optional.empty(), List.of());
+    return new OrderedActions(actions, actions.orderings(), Optional.empty(), List.of());
   }
 
   /** The actions of a live plan, with the operations that have begun and those that are owed. */
@@ -71,14 +72,14 @@ public final class OrderedActions {
   }
 
   private static OrderedActions live(OpenClaims claims, Actions actions) {
-    List<Order> orders = UnchangedResources.ordersThatMatter(actions);
+    List<Ordering> orderings = UnchangedResources.ordersThatMatter(actions);
     Optional<UnderWay> underWay = Optional.of(claims.underWay());
     List<Action> restarts = RepeatedRestarts.of(actions);
-    OrderedActions ordered = new OrderedActions(actions, orders, underWay, restarts);
+    OrderedActions ordered = new OrderedActions(actions, orderings, underWay, restarts);
     List<Action> needless = RepeatedRestarts.withoutCause(restarts, ordered);
     return needless.size() == restarts.size()
         ? ordered
-        : new OrderedActions(actions, orders, underWay, needless);
+        : new OrderedActions(actions, orderings, underWay, needless);
   }
 
   private static ActionGraph propagate(ActionGraph graph, List<Action> cancelled) {
@@ -98,18 +99,18 @@ public final class OrderedActions {
     return unsettled;
   }
 
-  /** Whether each guest is connected again whose stopped connection has not led to its fencing. */
+  /** Whether the plan reconnects each guest that it has not fenced for a stopped connection. */
   public boolean reconnectsGuests() {
     return Reconnections.areComplete(this);
   }
 
   /** Whether a task of a resource is needed and possible on any node. */
-  public boolean isPlanned(Resource resource, String task) {
+  public boolean isPlanned(Resource resource, Task task) {
     return actions().table().of(resource, task, 0).stream()
         .anyMatch(action -> !optional(action) && runnable(action));
   }
 
-  /** Whether an executor receives an order for an action, if that is in the graph. */
+  /** Whether an executor receives an order for the action, provided that it is in the graph. */
   public boolean isOrder(Action action) {
     return !pseudo(action) && !action.isClusterEvent();
   }
@@ -134,12 +135,12 @@ public final class OrderedActions {
     return graph.actions;
   }
 
-  /** How much work it was. */
+  /** The work that the ordering took. */
   public Effort effort() {
     return graph.effort();
   }
 
-  /** All actions; an action's index is its place. */
+  /** All actions, by their indices. */
   public List<Action> all() {
     return Collections.unmodifiableList(graph.all());
   }
@@ -172,17 +173,17 @@ public final class OrderedActions {
     return graph.flags.has(action, Flags.PSEUDO);
   }
 
-  /** Whether a resource was given a node and cannot be there for want of what it interleaves. */
+  /** Whether an assigned resource cannot run, because its interleaved partner is missing. */
   public boolean withdrawn(Resource resource) {
     return graph.withdrawn.contains(resource);
   }
 
-  /** Whether it is in the graph even if nothing asks for it. */
+  /** Whether the action is in the graph even if it is optional. */
   public boolean shown(Action action) {
     return graph.flags.has(action, Flags.SHOWN);
   }
 
-  /** Why it is needed or cannot be done. */
+  /** The reason why the action is required or unrunnable. */
   public ActionReason reason(Action action) {
     return graph.reasons.of(action);
   }

@@ -2,8 +2,9 @@ package io.systole.scheduler.ordering;
 
 import com.google.common.base.Suppliers;
 import io.systole.cib.history.Intent;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -14,32 +15,32 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource that is lost has no stop for its dependents to come before. So its start waits for
- * their stops. Otherwise a later plan would find it running, and have no reason for their restart.
+ * A lost resource has no stop that could follow the stops of its dependents. So its start waits for
+ * their stops. Otherwise a later plan would find it running, and would not restart them.
  */
 record OwedRestarts(Agenda agenda) {
 
   void order() {
-    for (Order order : agenda.orders()) {
-      Resource first = order.first().resource();
-      Resource then = order.then().resource();
+    for (Ordering ordering : agenda.orderings()) {
+      Resource first = ordering.first().resource();
+      Resource then = ordering.then().resource();
       if (first == null || then == null || first.isWithin(then) || then.isWithin(first)) {
         continue;
       }
-      if (order.first().task().equals("start")) {
-        followStopsOfClone(first, then, order.then().task());
+      if (ordering.first().task() == Task.START) {
+        followStopsOfClone(first, then, ordering.then().task());
       }
-      if (restarts(order)) {
-        String task = order.first().task();
+      if (restarts(ordering)) {
+        Task task = ordering.first().task();
         boolean local = first.isClone() && then.isClone() && then.interleave();
         if (local || !hasRole(first, task) || (first.isClone() && agenda.duties().stops(then))) {
           hold(
               first,
               task,
-              ends(then, order.then().task().equals("start") ? "stop" : "demote"),
+              ends(then, ordering.then().task() == Task.START ? Task.STOP : Task.DEMOTE),
               local);
         }
-      } else if (order.first().task().equals("stop") && order.then().task().equals("stop")) {
+      } else if (ordering.first().task() == Task.STOP && ordering.then().task() == Task.STOP) {
         keepOrderOfStops(first, then);
       }
     }
@@ -49,41 +50,41 @@ record OwedRestarts(Agenda agenda) {
    * The start of a clone comes after its stops. If its starts were migrations or were blocked, a
    * later plan has no start left that could pass this wait on.
    */
-  private void followStopsOfClone(Resource clone, Resource then, String task) {
+  private void followStopsOfClone(Resource clone, Resource then, Task task) {
     if (clone.isClone()
         && agenda.duties().stops(clone)
         && activates(task)
         && !Interleaving.standsAlone(clone, then, task)) {
-      hold(then, task, ends(clone, "stop"), false);
+      hold(then, task, ends(clone, Task.STOP), false);
     }
   }
 
-  /** A dependent that has stopped for an instance of a clone starts after the stop of that one. */
+  /** A dependent that has stopped for a clone's instance starts after that instance's stop. */
   private void keepOrderOfStops(Resource dependent, Resource base) {
     if (base.isClone() && agenda.duties().stops(base) && agenda.duties().stops(dependent)) {
       hold(
           dependent,
-          "start",
-          ends(base, "stop"),
-          Interleaving.standsAlone(dependent, base, "stop")
-              || Interleaving.standsAlone(base, dependent, "start"));
+          Task.START,
+          ends(base, Task.STOP),
+          Interleaving.standsAlone(dependent, base, Task.STOP)
+              || Interleaving.standsAlone(base, dependent, Task.START));
     }
   }
 
-  static boolean restarts(Order order) {
-    return Order.has(order.flags(), Relation.FIRST_IMPLIES_THEN)
-        && !Order.has(order.flags(), Relation.ASYMMETRIC)
-        && activates(order.first().task())
-        && activates(order.then().task());
+  static boolean restarts(Ordering ordering) {
+    return Ordering.has(ordering.flags(), Relation.FIRST_IMPLIES_THEN)
+        && !Ordering.has(ordering.flags(), Relation.ASYMMETRIC)
+        && activates(ordering.first().task())
+        && activates(ordering.then().task());
   }
 
-  private static boolean activates(String task) {
-    return task.equals("start") || task.equals("promote");
+  private static boolean activates(Task task) {
+    return task == Task.START || task == Task.PROMOTE;
   }
 
-  /** The stop of a resource that has the role comes after those of its dependents anyway. */
-  private static boolean hasRole(Resource resource, String task) {
-    if (task.equals("promote")) {
+  /** If a resource has the role, its own stop already follows the stops of its dependents. */
+  private static boolean hasRole(Resource resource, Task task) {
+    if (task == Task.PROMOTE) {
       return resource.primitives().anyMatch(one -> one.status().role() == Role.PROMOTED);
     }
     return resource.isGroup()
@@ -91,7 +92,7 @@ record OwedRestarts(Agenda agenda) {
         : !resource.status().running().isEmpty();
   }
 
-  private Supplier<List<Action>> ends(Resource dependent, String task) {
+  private Supplier<List<Action>> ends(Resource dependent, Task task) {
     return Suppliers.memoize(() ->
         dependent
             .primitives()
@@ -101,7 +102,7 @@ record OwedRestarts(Agenda agenda) {
             .toList());
   }
 
-  private void hold(Resource lost, String task, Supplier<List<Action>> ends, boolean local) {
+  private void hold(Resource lost, Task task, Supplier<List<Action>> ends, boolean local) {
     for (Action activation :
         agenda.within(lost).filter(one -> agenda.isOrder(one, task)).toList()) {
       agenda.hold(

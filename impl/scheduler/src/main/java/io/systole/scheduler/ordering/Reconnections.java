@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import io.systole.cib.history.Claim;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -16,35 +17,35 @@ import java.util.stream.Stream;
 
 /**
  * Orders the actions of a guest whose connection is stopped while its machine runs, as during a
- * migration of that machine. A live plan connects such a guest again, and does not fence it.
+ * migration of that machine. A live plan reconnects such a guest, and does not fence it.
  */
 record Reconnections(Agenda agenda) {
 
-  /** Whether the plan connects each guest again that it has spared. */
+  /** Whether the plan reconnects each guest that it has spared from fencing. */
   static boolean areComplete(OrderedActions plan) {
     return plan.actions().cluster().nodes().stream()
         .filter(Node::reconnects)
         .allMatch(guest -> {
           Resource machine = guest.machine().orElseThrow();
           return stopsForGood(plan, machine)
-              || (plan.isPlanned(requireNonNull(guest.connection()), "start")
-                  && (!plan.isPlanned(machine, "stop")
-                      || plan.isPlanned(machine, "migrate_to")
+              || (plan.isPlanned(requireNonNull(guest.connection()), Task.START)
+                  && (!plan.isPlanned(machine, Task.STOP)
+                      || plan.isPlanned(machine, Task.MIGRATE_TO)
                       || restartsInPlace(plan, machine)));
         });
   }
 
   /** Whether a machine that works is disabled, or moves without a migration. */
   private static boolean stopsForGood(OrderedActions plan, Resource machine) {
-    return plan.isPlanned(machine, "stop")
-        && !plan.isPlanned(machine, "migrate_to")
+    return plan.isPlanned(machine, Task.STOP)
+        && !plan.isPlanned(machine, Task.MIGRATE_TO)
         && !restartsInPlace(plan, machine)
         && !machine.status().failed()
         && !machine.orphan();
   }
 
   private static boolean restartsInPlace(OrderedActions plan, Resource machine) {
-    return plan.isPlanned(machine, "stop")
+    return plan.isPlanned(machine, Task.STOP)
         && plan.actions().assignment().node(machine) == machine.status().onlyRunning();
   }
 
@@ -56,21 +57,20 @@ record Reconnections(Agenda agenda) {
         for (Action probe : agenda.on(guest).filter(Action::isProbe).toList()) {
           agenda.free(probe, _ -> true);
           agenda.order(
-              probe, agenda.of(requireNonNull(guest.connection())).filter(one -> one.is("stop")));
+              probe,
+              agenda.of(requireNonNull(guest.connection())).filter(one -> one.is(Task.STOP)));
         }
       }
     }
   }
 
-  /**
-   * Lets the orders for such a guest wait for its connection, and the dependents of its resources.
-   */
+  /** Makes the orders for a guest, and the dependents of its resources, wait for its connection. */
   void awaitConnections(BegunLinks begun) {
     for (Node guest :
         Iterables.filter(agenda.cluster.nodes(), one -> one.isGuest() && !one.online())) {
       agenda
           .of(requireNonNull(guest.connection()))
-          .filter(one -> one.is("start") && (guest.reconnects() || !guest.remoteRequiresReset()))
+          .filter(one -> one.is(Task.START) && (guest.reconnects() || !guest.remoteRequiresReset()))
           .forEach(start -> {
             agenda.hold(List.of(start), agenda.on(guest).filter(_ -> guest.reconnects()));
             guest
@@ -81,23 +81,23 @@ record Reconnections(Agenda agenda) {
   }
 
   /**
-   * A notification is lost if its remote node has no connection. That of a stop or demotion goes
-   * through the old connection if it can, and any other through the new one.
+   * A notification is lost if its remote node has no connection. Notifications of stops and
+   * demotions use the old connection if they can, and all others use the new connection.
    */
   void notifyWhileConnected() {
     for (Node node : Iterables.filter(agenda.cluster.nodes(), one -> one.connection() != null)) {
       Resource connection = requireNonNull(node.connection());
-      List<Action> starts = agenda.of(connection).filter(one -> one.is("start")).toList();
+      List<Action> starts = agenda.of(connection).filter(one -> one.is(Task.START)).toList();
       List<Action> ends =
           agenda
               .of(connection)
-              .filter(one -> agenda.isOrder(one, "stop") || agenda.isOrder(one, "migrate_to"))
+              .filter(one -> agenda.isOrder(one, Task.STOP) || agenda.isOrder(one, Task.MIGRATE_TO))
               .toList();
       boolean connected = !connection.status().running().isEmpty();
       if (connected && ends.isEmpty()) {
         continue;
       }
-      for (Action notify : agenda.on(node).filter(one -> one.is("notify")).toList()) {
+      for (Action notify : agenda.on(node).filter(one -> one.is(Task.NOTIFY)).toList()) {
         boolean early = connected && agenda.meta(notify, "notify_operation").matches("stop|demote");
         if (early && Collections.disjoint(agenda.ordered.inputs().upTo(List.of(notify)), ends)) {
           agenda.order(notify, ends.stream());
@@ -105,16 +105,20 @@ record Reconnections(Agenda agenda) {
         }
         agenda.hold(starts, Stream.of(notify));
         if (early) {
-          // Only the next plan sends it through the new host.
-          agenda.of(connection).filter(one -> one.is("migrate_from")).forEach(agenda::replanAfter);
+          // Only the next plan routes the notification through the new host.
+          agenda
+              .of(connection)
+              .filter(one -> one.is(Task.MIGRATE_FROM))
+              .forEach(agenda::replanAfter);
         }
       }
     }
   }
 
   /**
-   * The plan would connect such a guest only after the restart of its machine, or never. But it has
-   * to stop its resources before. So the guest is connected first, and all is planned again.
+   * The plan would reconnect a guest only after the restart of its machine, or never. But the
+   * guest's resources must stop before that. So the guest is connected first, and the DC plans
+   * again.
    */
   void connectBeforeStops() {
     for (Node guest :
@@ -130,7 +134,7 @@ record Reconnections(Agenda agenda) {
     }
   }
 
-  /** Only its executor knows a resource in a guest that was refreshed and then deleted. */
+  /** Whether a disconnected guest has the claim of a resource that was refreshed, then deleted. */
   private boolean hasOnlyClaims(Node guest) {
     return guest
             .machine()
@@ -146,12 +150,12 @@ record Reconnections(Agenda agenda) {
                     && agenda.subjects.named(claim.resource()).isEmpty());
   }
 
-  /** The start follows the operations that earlier plans have begun or owe. */
+  /** Adds the connection's start, after the operations that earlier plans have begun or owe. */
   private Action connect(Resource connection, Resource machine) {
     Node place = requireNonNull(machine.status().onlyRunning());
     Action start =
         agenda.owe(
-            Action.Name.of(connection, "start", 0),
+            Action.Name.of(connection, Task.START, 0),
             agenda.host(place).orElse(place),
             ImmutableMap.of());
     agenda.replanAfter(start);

@@ -3,6 +3,7 @@ package io.systole.scheduler.ordering;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.util.Objects.requireNonNull;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Actions;
 import io.systole.scheduler.preferences.Duties;
@@ -20,16 +21,17 @@ import java.util.Set;
 final class RepeatedRestarts {
   private RepeatedRestarts() {}
 
-  /** The optional stops and starts of those resources. */
+  /** The optional stops and starts of the resources that the recovery has started already. */
   static List<Action> of(Actions actions) {
     Duties duties = actions.preferences().duties();
     return actions.table().all().stream()
-        .filter(one -> duties.bindAny() && one.optional() && (one.is("stop") || one.is("start")))
+        .filter(
+            one -> duties.bindAny() && one.optional() && (one.is(Task.STOP) || one.is(Task.START)))
         .filter(one -> duties.hasStarted(requireNonNull(one.resource())))
         .toList();
   }
 
-  /** Those whose family has no further step in a plan that was made without them. */
+  /** The restarts whose family has no further step in a plan that was made without them. */
   static List<Action> withoutCause(List<Action> restarts, OrderedActions ordered) {
     Duties duties = ordered.actions().preferences().duties();
     Set<Resource> renewed =
@@ -54,24 +56,25 @@ final class RepeatedRestarts {
       return false;
     }
     boolean owed = duties.isOpen(resource, action.task(), node);
-    if (action.is("start")) {
-      return !(owed || duties.isOpen(resource, "stop", node))
+    if (action.is(Task.START)) {
+      return !(owed || duties.isOpen(resource, Task.STOP, node))
           || isOvertaken(resource, node, ordered.actions());
     }
     return !owed && action.takesDown() && !duties.hasDone(resource, action.task(), node);
   }
 
   /**
-   * Whether a dependent has started before this base. The base is then lost again, or a guest was
-   * connected ahead of the restart of its machine.
+   * Whether a dependent has started before this dependency. That happens if the dependency was lost
+   * again, or if a guest was connected before the restart of its machine.
    */
   private static boolean isOvertaken(Resource base, Node node, Actions actions) {
     Duties duties = actions.preferences().duties();
-    return actions.orders().stream()
-        .filter(order -> OwedRestarts.restarts(order) && order.first().task().equals("start"))
-        .anyMatch(order -> {
-          Resource first = order.first().resource();
-          Resource then = order.then().resource();
+    return actions.orderings().stream()
+        .filter(
+            ordering -> OwedRestarts.restarts(ordering) && ordering.first().task() == Task.START)
+        .anyMatch(ordering -> {
+          Resource first = ordering.first().resource();
+          Resource then = ordering.then().resource();
           return first != null
               && then != null
               && base.isWithin(first)

@@ -3,13 +3,14 @@ package io.systole.scheduler.ordering;
 import static java.util.Objects.requireNonNull;
 
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
 import java.util.Optional;
 
-/** Marks the actions that end a reason for the plan, so that the DC plans anew after them. */
+/** Marks the actions that remove a premise of the plan, so that the DC plans again after them. */
 record Replans(Agenda agenda) {
 
   void add() {
@@ -18,10 +19,10 @@ record Replans(Agenda agenda) {
         .forEach(agenda::replanAfter);
     agenda
         .all(one ->
-            agenda.isOrder(one, "start") && isOfSilentNode(requireNonNull(one.resource()).id()))
+            agenda.isOrder(one, Task.START) && isOfSilentNode(requireNonNull(one.resource()).id()))
         .forEach(agenda::replanAfter);
     agenda.underWay.entries().stream()
-        .filter(one -> one.call().is("start") && agenda.underWay.runs(one))
+        .filter(one -> one.call().is(Task.START) && agenda.underWay.runs(one))
         .filter(one -> isOfSilentNode(one.call().resource()))
         .forEach(one -> agenda.replanAfter(agenda.ledger.begun(one)));
     for (Action fencing : agenda.all(Action::isFencing)) {
@@ -37,14 +38,14 @@ record Replans(Agenda agenda) {
   private boolean leavesNoCopy(Action action) {
     Resource resource = action.resource();
     return resource != null
-        && agenda.isOrder(action, "stop")
+        && agenda.isOrder(action, Task.STOP)
         && resource.multipleActive() == Resource.MultipleActive.STOP_ONLY
         && resource.status().running().size() > 1;
   }
 
   /** The expiry of a failure may free a node, or let a remote node connect. */
   private boolean endsFailure(Action action) {
-    return agenda.isOrder(action, "stop")
+    return agenda.isOrder(action, Task.STOP)
         && requireNonNull(action.resource()).status().expiresAfterRecovery();
   }
 
@@ -58,23 +59,24 @@ record Replans(Agenda agenda) {
             .isPresent();
   }
 
-  /** Only the plan after a successful start of this connection uses its node. */
+  /** Whether a connection's node is silent. Only the plan after a successful start uses it. */
   private boolean isOfSilentNode(String resource) {
     Node node = agenda.cluster.node(resource);
     return node != null && node.isSilent();
   }
 
-  /** They end with the guest, which may then be the best node again. */
+  /** The fail counts on a guest end with its fencing, so it may then be the best node again. */
   private boolean hasFailures(Node guest) {
     return agenda.cluster.failCounts().anyOn(guest);
   }
 
   /**
-   * A resource that the plan cannot stop ends with the fencing of its node, and then holds up
-   * nothing more.
+   * Whether the node runs a resource that the plan cannot stop. The fencing ends that resource,
+   * which then blocks nothing more.
    */
   private boolean abandons(Node node) {
     return node.running().stream()
-        .anyMatch(one -> agenda.of(one).noneMatch(step -> step.is("stop") && step.node() == node));
+        .anyMatch(
+            one -> agenda.of(one).noneMatch(step -> step.is(Task.STOP) && step.node() == node));
   }
 }

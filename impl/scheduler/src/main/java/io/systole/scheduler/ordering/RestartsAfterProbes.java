@@ -1,7 +1,8 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * afterwards, and only towards stops that will happen. So a long chain without stops costs nothing.
  */
 final class RestartsAfterProbes {
-  private static final int ORDERED = Order.bits(Relation.ORDERED);
+  private static final int ORDERED = Ordering.bits(Relation.ORDERED);
 
   private final ActionGraph graph;
   private final Map<Action, Waypoint> waypoints = new LinkedHashMap<>();
@@ -44,14 +45,14 @@ final class RestartsAfterProbes {
     }
   }
 
-  /** A link that makes its end needed, or else leads from a collective to its part. */
+  /** A link that requires its second action, or else leads from a collective to its part. */
   private record Step(Waypoint to, boolean implies) {}
 
   RestartsAfterProbes(ActionGraph graph) {
     this.graph = graph;
   }
 
-  /** Notes a link that begins at a probe, and all that it leads to. */
+  /** Records a link that begins at a probe, and all paths that continue from it. */
   void note(Resource probed, Link link) {
     probes
         .computeIfAbsent(new Beginning(probed, link.then), _ -> new ArrayList<>())
@@ -98,11 +99,11 @@ final class RestartsAfterProbes {
    */
   private List<Action> stopsBefore(Action action) {
     Resource resource = action.resource();
-    String down = action.is("start") ? "stop" : action.is("promote") ? "demote" : "";
-    if (resource == null || !resource.isPrimitive() || down.isEmpty()) {
+
+    if (resource == null || !resource.isPrimitive() || !action.activates()) {
       return List.of();
     }
-    return graph.find(resource, down, 0).stream()
+    return graph.find(resource, action.is(Task.START) ? Task.STOP : Task.DEMOTE).stream()
         .filter(stop -> !graph.flags.has(stop, Flags.PSEUDO))
         .toList();
   }

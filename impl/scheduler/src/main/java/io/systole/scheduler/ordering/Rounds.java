@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.Intent;
+import io.systole.kernel.Task;
 import io.systole.scheduler.ordering.NotificationRound.Place;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.state.ClusterState;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads from the ledger how far the notifications of clones have come. */
+/** Reads the progress of the clones' notification rounds from the ledger. */
 final class Rounds {
 
   private final ActionGraph graph;
@@ -39,11 +40,11 @@ final class Rounds {
             () -> Duties.stored(cluster).stream().filter(one -> one.task().notifies()).toList());
   }
 
-  static Duty.Kind notification(String task) {
-    return task.equals("stop") ? Duty.Kind.NOTIFY_STOP : Duty.Kind.NOTIFY_DEMOTE;
+  static Duty.Kind notification(Task task) {
+    return task == Task.STOP ? Duty.Kind.NOTIFY_STOP : Duty.Kind.NOTIFY_DEMOTE;
   }
 
-  NotificationRound of(Resource clone, String task) {
+  NotificationRound of(Resource clone, Task task) {
     return new NotificationRound(
         clone,
         task,
@@ -53,7 +54,7 @@ final class Rounds {
             .distinct()
             .flatMap(name -> underWay.entriesOf(name).stream())
             .filter(one -> one.kept() && (underWay.succeeds(one) || hasFailed(one)))
-            .filter(one -> NotificationRound.taskOf(one).equals(task))
+            .filter(one -> NotificationRound.taskOf(one) == task)
             .sorted(Comparator.comparing(Intent::key))
             .toList());
   }
@@ -68,16 +69,16 @@ final class Rounds {
   }
 
   /**
-   * The instances that a fencing has demoted or stopped before the others were notified, with their
-   * ids. Their histories are erased, but the plan announces them as if it had fenced them itself.
+   * The instances, with their ids, that a fencing has demoted or stopped before the others were
+   * notified. Their histories are erased, but the plan announces them as if it had fenced them.
    */
-  Map<Place, String> fenced(Resource clone, String task) {
+  Map<Place, String> fenced(Resource clone, Task task) {
     Map<Place, String> fenced = new LinkedHashMap<>();
-    if (task.equals("stop")) {
-      Stream.of("demote", "start", "promote")
+    if (task == Task.STOP) {
+      Stream.of(Task.DEMOTE, Task.START, Task.PROMOTE)
           .forEach(other ->
               fenced.putAll(of(clone, other).lost(place -> isGone(place) && !isLeftBehind(place))));
-      fenced.keySet().removeAll(of(clone, task).listed(task).keySet());
+      fenced.keySet().removeAll(of(clone, task).listed(task.word()).keySet());
       fenced.keySet().removeAll(of(clone, task).reached(this::isGone).keySet());
     }
     for (Duty duty : duties.get()) {
@@ -94,14 +95,14 @@ final class Rounds {
     return fenced;
   }
 
-  /** The same, with the fenced instances of a round that has begun and can go on. */
-  Map<Place, String> fencedOrAnnounced(Resource clone, String task) {
+  /** Like {@code fenced}, plus the fenced instances that a round which can go on has announced. */
+  Map<Place, String> fencedOrAnnounced(Resource clone, Task task) {
     NotificationRound round = of(clone, task);
     Map<Place, String> all = fenced(clone, task);
     if (round.isOpen()) {
       all.putAll(
           Maps.filterKeys(
-              round.listed(task),
+              round.listed(task.word()),
               place ->
                   isGone(place)
                       && !round.hasReached(place)
@@ -110,7 +111,7 @@ final class Rounds {
     return all;
   }
 
-  /** An unmanaged instance runs on when its node leaves in order. A fencing erases its history. */
+  /** Whether an unmanaged instance outlived a shutdown. A fencing would erase its history. */
   private boolean isLeftBehind(Place place) {
     Node node = cluster.node(place.node());
     return node != null
@@ -124,14 +125,14 @@ final class Rounds {
             .anyMatch(one -> one.is("lrm_resource") && one.id().equals(place.name()));
   }
 
-  /** A clean-up also erases an instance from the status, but then a probe follows. */
+  /** Whether an instance is lost. A clean-up also erases its history, but then a probe follows. */
   boolean isGone(Place place) {
     Node node = cluster.node(place.node());
     return node == null
         || (!subjects.runs(place.name(), node)
             && (!node.online()
                 || subjects.named(place.name()).stream()
-                    .map(one -> graph.first(one, "monitor", node))
+                    .map(one -> graph.first(one, Task.MONITOR, node))
                     .noneMatch(probe -> probe != null && graph.flags.has(probe, Flags.RUNNABLE))));
   }
 }

@@ -1,9 +1,10 @@
 package io.systole.scheduler.ordering;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Actions;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.state.Resource;
 import java.util.Arrays;
@@ -11,21 +12,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves out the orderings among resources to which nothing happens: most, after a single failure.
+ * Omits the orderings among unchanged resources, which after a single failure are the majority.
  *
- * <p>A relation changes an action only because another one is needed or impossible ({@link
- * RelationRule}). So resources are calm if each of their actions is optional and possible, no
- * ordering asks for an action that they lack, and no ordering or colocation ties them to one that
- * is not calm. The graph is the same with and without their orderings.
+ * <p>A relation changes an action only because another action is required or unrunnable ({@link
+ * RelationRule}). So resources are unchanged if all their actions are optional and runnable, no
+ * ordering names an action that they lack, and no ordering or colocation ties them to a changing
+ * resource. The graph is the same with and without their orderings.
  */
 final class UnchangedResources {
 
   private final Actions actions;
 
-  /** Resources that are tied together form a tree. By index: the next one towards its root. */
+  /** A union-find forest of the resources that are tied together: the parent of each index. */
   private final int[] ties;
 
-  /** An index that no resource has. What is tied to it is not calm. */
+  /** An index that no resource has. The resources that are tied to it may change. */
   private final int unrest;
 
   private UnchangedResources(Actions actions) {
@@ -36,20 +37,20 @@ final class UnchangedResources {
   }
 
   /** The orderings that may have an effect, in their order. */
-  static List<Order> ordersThatMatter(Actions actions) {
+  static List<Ordering> ordersThatMatter(Actions actions) {
     return new UnchangedResources(actions).select();
   }
 
-  private List<Order> select() {
+  private List<Ordering> select() {
     actions.cluster().resources().forEach(this::look);
     actions.table().all().forEach(this::look);
-    List<Order> orders = actions.orders();
-    int[] concerned = new int[orders.size()];
-    Arrays.setAll(concerned, i -> look(orders.get(i)));
-    ImmutableList.Builder<Order> found = ImmutableList.builder();
+    List<Ordering> orderings = actions.orderings();
+    int[] concerned = new int[orderings.size()];
+    Arrays.setAll(concerned, i -> look(orderings.get(i)));
+    ImmutableList.Builder<Ordering> found = ImmutableList.builder();
     for (int i = 0; i < concerned.length; i++) {
       if (root(concerned[i]) == unrest) {
-        found.add(orders.get(i));
+        found.add(orderings.get(i));
       }
     }
     return found.build();
@@ -68,14 +69,12 @@ final class UnchangedResources {
     }
   }
 
-  /**
-   * A collective's action is impossible if its parts lack it, as all but a few lack a promotion.
-   */
+  /** A collective's action is unrunnable if its parts lack it, as most parts lack a promotion. */
   private boolean startsAndStops(Resource resource) {
     return switch (resource.kind()) {
       case PRIMITIVE ->
-          actions.table().first(resource, "start", 0, null) != null
-              && actions.table().first(resource, "stop", 0, null) != null;
+          actions.table().first(resource, Task.START, 0, null) != null
+              && actions.table().first(resource, Task.STOP, 0, null) != null;
       case GROUP -> true;
       case CLONE -> !resource.promotable() && !resource.children().isEmpty();
       case BUNDLE -> false;
@@ -88,38 +87,38 @@ final class UnchangedResources {
     }
   }
 
-  /** Ties the ends of an ordering together, and returns the index of one. */
-  private int look(Order order) {
-    int first = index(order.first());
-    tie(first, index(order.then()));
-    if (actsByItself(order)) {
+  /** Ties the ends of an ordering together, and returns the index of its first end. */
+  private int look(Ordering ordering) {
+    int first = index(ordering.first());
+    tie(first, index(ordering.then()));
+    if (actsByItself(ordering)) {
       tie(first, unrest);
     }
     return first;
   }
 
   /** Whether an ordering may change something although nothing is needed or impossible. */
-  private static boolean actsByItself(Order order) {
-    Resource first = order.first().resource();
-    Resource then = order.then().resource();
+  private static boolean actsByItself(Ordering ordering) {
+    Resource first = ordering.first().resource();
+    Resource then = ordering.then().resource();
     if (first == null || first == then) {
       return false;
     }
     // An instance without a partner is withdrawn.
     boolean pairs = then != null && Interleaving.mayPair(first, then);
-    return pairs || !isThere(order.first(), first);
+    return pairs || !isThere(ordering.first(), first);
   }
 
-  /** An action that is waited for and not there is an impossible one. */
-  private static boolean isThere(Order.End end, Resource resource) {
+  /** Whether the end's action surely exists. A missing first action counts as unrunnable. */
+  private static boolean isThere(Ordering.End end, Resource resource) {
     return switch (end.task()) {
-      case "start", "stop" -> true;
-      case "running", "stopped" -> !resource.isPrimitive();
+      case START, STOP -> true;
+      case STARTED, STOPPED -> !resource.isPrimitive();
       default -> false;
     };
   }
 
-  private int index(Order.End end) {
+  private int index(Ordering.End end) {
     Action action = end.action();
     return index(action == null ? end.resource() : action.resource());
   }
@@ -129,7 +128,7 @@ final class UnchangedResources {
     return resource == null ? unrest : resource.index();
   }
 
-  /** The greater index becomes the root, so {@code unrest} stays one. */
+  /** The greater index becomes the root, so {@code unrest} is always a root. */
   private void tie(int one, int other) {
     int a = root(one);
     int b = root(other);

@@ -6,6 +6,7 @@ import io.systole.cib.history.Claim;
 import io.systole.cib.resources.Allowances;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -26,7 +27,7 @@ final class UnheardNodes {
   private final List<Node> nodes;
   private final Allowances allowed;
 
-  /** The nodes are those of the cluster as its histories show it. */
+  /** The given nodes belong to the present cluster state, not to the projected state. */
   UnheardNodes(Agenda agenda, List<Node> nodes) {
     ClusterState present = agenda.underWay.present();
     this.agenda = agenda;
@@ -37,11 +38,11 @@ final class UnheardNodes {
             : Allowances.of(ResolvedConfiguration.of(present.cib(), present.now()));
   }
 
-  /** The activations that nothing in this plan sets free, as claims that count as active. */
+  /** The activations that would wait beyond this plan, as claims that have to count as active. */
   Stream<OpenClaims.Open> beyondReach() {
     return nodes.stream()
         .filter(node -> !isSettled(node))
-        .flatMap(node -> waiting(node).stream().map(one -> doubt(one, node)));
+        .flatMap(node -> waiting(node).stream().map(one -> openClaim(one, node)));
   }
 
   void order() {
@@ -62,16 +63,14 @@ final class UnheardNodes {
     return agenda.all(one ->
         agenda.isOrder(one)
             && isClaimed(requireNonNull(one.resource()))
-            && allowed.waitsFor(name, one.resource().nameOnNodes(), one.task()));
+            && allowed.waitsFor(name, one.resource().nameOnNodes(), one.operation()));
   }
 
   private static boolean isClaimed(Resource resource) {
     return !resource.isFenceDevice() && !resource.isConnection();
   }
 
-  /**
-   * A connected node loses its claim when the plan begins, and a guest with those of its machine.
-   */
+  /** Whether the node's claim ends: by its connection, its machine's claims or a planned action. */
   private boolean isSettled(Node node) {
     List<Action> answer = answer(node);
     return Subjects.isReachable(node)
@@ -80,7 +79,7 @@ final class UnheardNodes {
             && Collections.disjoint(agenda.ordered.inputs().upTo(answer), waiting(node)));
   }
 
-  /** The DC plans anew when the node has connected. A guest ends with its machine. */
+  /** The actions that resolve a node's claim. The DC plans again when the node has connected. */
   private List<Action> answer(Node unheard) {
     Node node = requireNonNull(agenda.cluster.node(unheard.name()));
     Resource connection = node.connection();
@@ -90,7 +89,7 @@ final class UnheardNodes {
     }
     Resource machine = connection.container();
     if (machine != null) {
-      List<Action> stops = agenda.calls(machine, "stop").toList();
+      List<Action> stops = agenda.calls(machine, Task.STOP).toList();
       if (!stops.isEmpty()) {
         return stops;
       }
@@ -99,12 +98,12 @@ final class UnheardNodes {
       }
     }
     return Stream.concat(
-            agenda.of(connection).filter(one -> agenda.isOrder(one, "start")),
-            agenda.begun(connection, "start"))
+            agenda.of(connection).filter(one -> agenda.isOrder(one, Task.START)),
+            agenda.begun(connection, Task.START))
         .toList();
   }
 
-  private static OpenClaims.Open doubt(Action activation, Node node) {
+  private static OpenClaims.Open openClaim(Action activation, Node node) {
     Resource resource = requireNonNull(activation.resource());
     Claim claim =
         Claim.of(resource.nameOnNodes(), new NodeName(node.name()), Claim.Role.STARTED, "");

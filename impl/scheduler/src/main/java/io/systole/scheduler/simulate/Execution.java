@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Values;
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
@@ -16,8 +17,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Executes a plan's graph on a copy of the cluster's state: every operation succeeds at once, but
- * for those that shall fail, and leaves what a real one would leave in the status section.
+ * Executes a plan's graph on a copy of the cluster's state. Every operation succeeds at once,
+ * unless its failure was requested, and updates the status section as a real operation would.
  */
 final class Execution {
 
@@ -35,7 +36,7 @@ final class Execution {
   /**
    * The result of an execution.
    *
-   * @param cib the state that it left
+   * @param cib the CIB after the execution
    */
   record Result(Element cib, ImmutableList<Executed> executed, GraphRunner.End end) {}
 
@@ -58,10 +59,10 @@ final class Execution {
   }
 
   /**
-   * Executes one plan of a series. All their results have the same date. So the call numbers
-   * continue after the highest of all nodes, and show that an earlier migration is over.
+   * Executes one plan of a series. All results of the series have the same date. So the call
+   * numbers continue after the highest of all nodes, and show that an earlier migration is over.
    *
-   * @param possible is asked before each action; an impossible one fails without a trace
+   * @param possible tested before each action; a rejected action fails and is not recorded
    */
   static Result inSeries(
       Plan plan, ImmutableList<OperationSpec> failures, Predicate<Synapse> possible) {
@@ -84,23 +85,25 @@ final class Execution {
   }
 
   /**
-   * A DC also erases the history of a guest that counts as fenced. A monitor there finds only what
-   * was started afterwards.
+   * Executes an action, and erases the history of a guest that counts as fenced, as a DC does. A
+   * monitor on that guest finds only the resources that were started afterwards.
    */
   private boolean executeAsDc(Synapse synapse) {
     Element action = synapse.action();
     String task = action.attribute("operation", "");
     String node = action.attribute("on_node", "");
-    if (action.is("pseudo_event") && task.equals("stonith")) {
+    if (action.is("pseudo_event") && Task.of(task) == Task.FENCE) {
       draft.node(node, action.attribute("on_node_uuid", node)).forget();
       startedAfterReset.put(node, new HashSet<>());
     }
     Set<String> started = startedAfterReset.get(node);
     if (started != null && action.is("rsc_op")) {
       String resource = action.child("primitive").orElseThrow().id();
-      if (task.equals("start")) {
+      if (Task.of(task) == Task.START) {
         started.add(resource);
-      } else if (task.equals("monitor") && interval(action) > 0 && !started.contains(resource)) {
+      } else if (Task.of(task) == Task.MONITOR
+          && interval(action) > 0
+          && !started.contains(resource)) {
         return true;
       }
     }
@@ -117,7 +120,7 @@ final class Execution {
     String node = action.attribute("on_node", "");
     if (action.is("pseudo_event")) {
       executed.add(new Executed.PseudoAction(action.attribute("operation_key", ""), node));
-    } else if (task.equals("stonith")) {
+    } else if (Task.of(task) == Task.FENCE) {
       fence(action, node);
     } else if (action.is("crm_event")) {
       String resource = action.child("primitive").map(Element::id).orElse("");
@@ -188,13 +191,13 @@ final class Execution {
     return !fails;
   }
 
-  /** Whether one failure of a task is reason enough never to try again. */
+  /** Whether one failure of a task sets the fail count to infinity. */
   private boolean fatal(String task) {
     String offset = plan.graph().attributes().getOrDefault("failed-" + task + "-offset", "");
     return offset.equals("INFINITY");
   }
 
-  /** The name that the cluster knows a resource by, which for an instance need not be its own. */
+  /** The name by which the cluster knows a resource. For an instance it may be the long id. */
   private String nameOf(Element primitive) {
     String name = primitive.id();
     String longName = primitive.attribute("long-id", "");
@@ -224,7 +227,7 @@ final class Execution {
   }
 
   private static String notified(Element attributes, String task) {
-    return task.equals("notify")
+    return Task.of(task) == Task.NOTIFY
         ? attributes.attribute(META + "notify_type", "")
             + "_notify_"
             + attributes.attribute(META + "notify_operation", "")
@@ -233,7 +236,7 @@ final class Execution {
 
   private static Map<String, String> migration(Element attributes, String task) {
     Map<String, String> migration = new TreeMap<>();
-    if (task.startsWith("migrate_")) {
+    if (Task.of(task).migrates()) {
       for (String end : new String[] {"migrate_source", "migrate_target"}) {
         attributes.attribute(META + end).ifPresent(v -> migration.put(end, v));
       }

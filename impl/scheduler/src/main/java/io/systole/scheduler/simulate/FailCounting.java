@@ -3,6 +3,7 @@ package io.systole.scheduler.simulate;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.values.Score;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import java.util.List;
 
 /** Counts a failure in a node's transient attributes, as the controller does. */
@@ -11,14 +12,14 @@ final class FailCounting {
   private FailCounting() {}
 
   /**
-   * Counts one failure and notes when it was.
+   * Counts one failure and records its time.
    *
-   * @param fatal whether it counts for all there can be
-   * @return what was set; nothing if the result is no failure that is counted
+   * @param fatal whether the fail count becomes infinite
+   * @return the attributes that were set; empty if the result does not count as a failure
    */
   static List<Modification.OfAttribute> add(
       StatusDraft.NodeDraft node, OperationSpec failure, boolean fatal, long nowEpochSeconds) {
-    boolean probe = failure.task().equals("monitor") && failure.intervalMillis() == 0;
+    boolean probe = Task.of(failure.task()) == Task.MONITOR && failure.intervalMillis() == 0;
     if (failure.rc() == OcfResult.OK || (probe && failure.rc() == OcfResult.NOT_RUNNING)) {
       return List.of();
     }

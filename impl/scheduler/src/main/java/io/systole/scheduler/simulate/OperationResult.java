@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;
@@ -14,10 +15,10 @@ import java.util.Map;
 /**
  * The outcome of a simulated operation, and the entries of the history that it leaves.
  *
- * @param parameters what the agent was given
+ * @param parameters the parameters that the agent received
  * @param expectedRc the result that means success
  * @param migration names of the source and the target of a migration; empty for anything else
- * @param notified what a notification is about, such as {@code pre_notify_start}; else empty
+ * @param notified the subject of a notification, such as {@code pre_notify_start}; else empty
  */
 record OperationResult(
     String task,
@@ -32,10 +33,10 @@ record OperationResult(
   private static final String FEATURES = "3.20.5";
   private static final String NOBODY = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
 
-  /** The result that an administrator asks for, of an operation that should have succeeded. */
+  /** An injected result. The operation is recorded as having been expected to succeed. */
   static OperationResult injected(
       OperationSpec spec, ClusterState cluster, Resource resource, Node node) {
-    boolean probe = spec.task().equals("monitor") && spec.intervalMillis() == 0;
+    boolean probe = Task.of(spec.task()) == Task.MONITOR && spec.intervalMillis() == 0;
     Map<String, String> parameters =
         new Digests(cluster, container -> null)
             .parameters(resource, node, spec.task(), spec.intervalMillis());
@@ -55,7 +56,7 @@ record OperationResult(
     return entry.attribute("transition-key", "").endsWith(NOBODY);
   }
 
-  /** Writes it into a history as an executor would. */
+  /** Writes the result into a history, as an executor would. */
   void record(StatusDraft.HistoryDraft history, String node) {
     String resource = history.resource();
     int call = history.nextCall();
@@ -63,7 +64,7 @@ record OperationResult(
       history.put(entry(resource + "_" + notified + "_0", resource + "_notify_0", call, node));
       return;
     }
-    boolean migrates = task.startsWith("migrate_");
+    boolean migrates = Task.of(task).migrates();
     boolean failed = rc != expectedRc;
     String key = resource + "_" + recordedTask() + "_" + intervalMillis;
     if (!migrates && failed) {
@@ -78,7 +79,7 @@ record OperationResult(
 
   /** A reload that succeeds takes the place of the start in the history. */
   private String recordedTask() {
-    return task.startsWith("reload") && rc == expectedRc ? "start" : task;
+    return Task.of(task).reloads() && rc == expectedRc ? Task.START.word() : task;
   }
 
   private Element entry(String id, String key, int call, String node) {

@@ -1,5 +1,6 @@
 package io.systole.scheduler.simulate;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Resource;
@@ -28,7 +29,7 @@ public final class PlanDifference {
    *
    * @param subject a resource or a node
    * @param service the outermost resource; empty for a node
-   * @param history of the resource. An equal text after further operations is another decision
+   * @param history the resource's operations. The same text after more operations is a new decision
    */
   public record Decision(String subject, String service, String text, List<String> history) {}
 
@@ -50,7 +51,7 @@ public final class PlanDifference {
         .toList();
   }
 
-  /** One of {@link #lines}, for one of {@link PlainChanges}. */
+  /** Formats one change from {@link PlainChanges} as one of {@link #lines}. */
   public static String line(Change change) {
     return change.plainText();
   }
@@ -59,8 +60,8 @@ public final class PlanDifference {
     return resource.status().histories().values().stream()
         .flatMap(history -> history.entries().stream())
         .filter(entry ->
-            !entry.task().equals("monitor")
-                && !entry.task().equals("notify")
+            entry.task() != Task.MONITOR
+                && entry.task() != Task.NOTIFY
                 && !entry.xml().has(HistoryEntry.PROJECTED))
         .map(entry -> entry.xml().attribute("transition-key", ""))
         .toList();

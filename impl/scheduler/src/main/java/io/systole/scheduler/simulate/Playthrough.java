@@ -2,6 +2,7 @@ package io.systole.scheduler.simulate;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.kernel.Task;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
@@ -18,16 +19,16 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Plans and executes, again and again, until the cluster is at rest.
+ * Plans and executes repeatedly, until the cluster is at rest.
  *
- * @param cluster how it is then
+ * @param cluster the final state
  * @param steps all operations and fencings, each as early as its graph allows
  * @param atRest false if a graph has a cycle, or if the plans do not end
  */
 public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, boolean atRest) {
   private static final int MAX_TRANSITIONS = 16;
 
-  /** The environment in which a transition is played. */
+  /** The environment in which a transition is simulated. */
   public interface Conditions {
     /** The operations that fail each time. */
     ImmutableList<OperationSpec> failures();
@@ -51,9 +52,9 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
   public record Took(long millis, boolean measured) {}
 
   /**
-   * One action.
+   * An action with its simulated start and end times.
    *
-   * @param resource empty for a fencing
+   * @param resource the resource's id; empty for a fencing
    */
   public record Timed(
       String resource,
@@ -63,7 +64,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
       long toMillis,
       boolean measured) {}
 
-  /** A state with these changes. */
+  /** The cluster's state after applying the injections. */
   public static ClusterState inject(ClusterState cluster, Injections changes) {
     return read(cluster, changes.apply(cluster).cib());
   }
@@ -76,7 +77,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
       Execution.Result result = execute(LivePlan.ofHistories(cluster), conditions, steps);
       cluster = read(cluster, result.cib());
       // A stop that is blocked sends its notifications in each transition.
-      if (steps.stream().skip(before).allMatch(step -> step.task().equals("notify"))) {
+      if (steps.stream().skip(before).allMatch(step -> Task.of(step.task()) == Task.NOTIFY)) {
         return new Playthrough(
             cluster, ImmutableList.copyOf(steps), result.end() == GraphRunner.End.COMPLETE);
       }
@@ -89,7 +90,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
     return read(plan.cluster(), execute(plan, new Faultless(), new ArrayList<>()).cib());
   }
 
-  /** The actions of some transitions that follow each other. */
+  /** The timed actions of consecutive transitions. */
   public static ImmutableList<Timed> steps(List<Plan> plans, Conditions conditions) {
     List<Timed> steps = new ArrayList<>();
     plans.forEach(plan -> {
@@ -126,7 +127,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
           Element action = synapse.action();
           String task = action.attribute("operation", "");
           String node = action.attribute("on_node", "");
-          boolean byDevice = action.is("crm_event") && task.equals("stonith");
+          boolean byDevice = action.is("crm_event") && Task.of(task) == Task.FENCE;
           boolean fencing = byDevice && !isUnfencing(action);
           if (fencing && !conditions.canFence(plan.cluster(), node)) {
             return false;
@@ -137,9 +138,12 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
                   .max()
                   .orElse(begin);
           boolean counts =
-              fencing || (action.is("rsc_op") && !task.equals("delete") && !task.equals("cancel"));
+              fencing
+                  || (action.is("rsc_op")
+                      && Task.of(task) != Task.DELETE
+                      && Task.of(task) != Task.CANCEL);
           Took took = counts ? conditions.took(action) : new Took(0, true);
-          if (counts && !fencing && !task.equals("monitor")) {
+          if (counts && !fencing && Task.of(task) != Task.MONITOR) {
             Queue<Long> places = busyUntil.computeIfAbsent(node, _ -> new PriorityQueue<>());
             from = places.size() < conditions.places(node) ? from : Math.max(from, places.remove());
             places.add(from + took.millis());
@@ -156,7 +160,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
                     to,
                     took.measured()));
           }
-          if (byDevice || (counts && task.equals("start"))) {
+          if (byDevice || (counts && Task.of(task) == Task.START)) {
             done.add(action);
           }
           return true;
@@ -166,7 +170,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
         recorded(plan.cluster(), result.cib(), done), result.executed(), result.end());
   }
 
-  /** Adds the controller's records of fencings and starts that one transition's display omits. */
+  /** Adds the controller's records of fencings and starts, which {@code Execution} omits. */
   private static Element recorded(ClusterState cluster, Element cib, List<Element> done) {
     StatusDraft draft = new StatusDraft(cib);
     for (Element action : done) {

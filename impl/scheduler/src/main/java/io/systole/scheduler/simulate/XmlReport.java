@@ -19,7 +19,7 @@ final class XmlReport implements Report {
   private final ImmutableSet<Section> extras;
 
   /**
-   * @param request the command line that asks
+   * @param request the caller's command line
    */
   XmlReport(String request, ImmutableSet<Section> extras) {
     this.extras = extras;

@@ -6,11 +6,11 @@ import io.systole.kernel.OcfResult;
 import java.util.List;
 
 /**
- * Which part of a history belongs to the present time of activity.
+ * The part of a history that belongs to the resource's current period of activity.
  *
- * @param start the index of the last start or of what implies one, or -1
+ * @param start the index of the last start, or of an entry that implies a start; else -1
  * @param stop the index of the last successful stop, or -1
- * @param recurring the recurring operations that have begun since both
+ * @param recurring the recurring operations that have begun since that start and that stop
  */
 public record ActiveSpan(int start, int stop, ImmutableList<HistoryEntry> recurring) {
 
@@ -22,13 +22,13 @@ public record ActiveSpan(int start, int stop, ImmutableList<HistoryEntry> recurr
     for (int i = 0; i < entries.size(); i++) {
       HistoryEntry entry = entries.get(i);
       switch (entry.task()) {
-        case "stop" -> stop = entry.status() == OperationRecord.DONE ? i : stop;
-        case "start", "migrate_from" -> start = i;
-        case "promote" -> promoted = i;
+        case STOP -> stop = entry.status() == OperationRecord.DONE ? i : stop;
+        case START, MIGRATE_FROM -> start = i;
+        case PROMOTE -> promoted = i;
         // A demotion that still runs has no parameters on record, so those of the promotion count.
-        case "demote" ->
+        case DEMOTE ->
             promoted = promoted >= 0 && entry.xml().has(HistoryEntry.PROJECTED) ? promoted : i;
-        case "monitor" -> {
+        case MONITOR -> {
           if (monitored <= stop
               && (entry.rc() == OcfResult.OK || entry.rc() == OcfResult.PROMOTED)) {
             monitored = i;

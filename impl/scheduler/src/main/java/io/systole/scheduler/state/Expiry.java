@@ -1,6 +1,7 @@
 package io.systole.scheduler.state;
 
 import io.systole.cib.history.OperationRecord;
+import io.systole.kernel.Task;
 import java.util.function.BooleanSupplier;
 
 /** Decides whether a result is so old that it no longer counts as a failure. */
@@ -15,7 +16,7 @@ final class Expiry {
   }
 
   /**
-   * Whether the entry has expired. A fail count that is to be cleared on that account is noted.
+   * Whether the entry has expired. Also records any fail count that has to be cleared.
    *
    * @param unrecovered whether the recovery from any failure of this history is still due. A live
    *     plan would drop that recovery with the fail count
@@ -60,19 +61,19 @@ final class Expiry {
     return expired && !(entry.isProbe() && entry.isClean());
   }
 
-  /** The failure of a connection counts until the node behind it has been fenced. */
+  /** A connection's failure does not expire until its remote node has been fenced. */
   private boolean awaitsFencing(Resource resource, HistoryEntry entry) {
     Node remote = cluster.nodesByName.get(resource.id);
     return resource.reconnectMillis > 0
         && cluster.options.fencing()
-        && entry.task().equals("monitor")
+        && entry.task() == Task.MONITOR
         && entry.intervalMillis() > 0
         && remote != null
         && !remote.remoteWasFenced;
   }
 
   private boolean parametersChanged(Resource resource, Node node, HistoryEntry entry) {
-    boolean tells = entry.task().equals("start") || entry.task().equals("monitor");
+    boolean tells = entry.task() == Task.START || entry.task() == Task.MONITOR;
     if (tells && ContainerHost.awaited(Parameters.of(cluster.sets, cluster.now, resource, node))) {
       cluster.unresolvedFailures.add(new ClusterState.UnresolvedFailure(resource, node, entry));
       return false;

@@ -1,20 +1,23 @@
 package io.systole.scheduler.state;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Values;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** One entry of a resource's history on a node ({@code lrm_rsc_op}), read once. */
+@RecordBuilder
 public record HistoryEntry(
     Element xml,
     String id,
     String key,
-    String task,
+    String operation,
     long intervalMillis,
     int callId,
     int rc,
@@ -23,21 +26,22 @@ public record HistoryEntry(
     long changed,
     boolean isLastFailure,
     String digest,
-    String restartDigest) {
+    String restartDigest)
+    implements HistoryEntryBuilder.With {
 
   /** The attribute of an entry that a plan has added for an operation without a result. */
   public static final String PROJECTED = "projected";
 
   /** The value of {@link #PROJECTED} if the resource may be in any state. */
-  public static final String DOUBT = "doubt";
+  public static final String POSSIBLY_ACTIVE = "doubt";
 
-  /** An attribute of a projected entry: the transition key that the real one will have. */
+  /** An attribute of a projected entry: the transition key that the real entry will have. */
   public static final String AWAITED = "awaited";
 
-  /** The transition of an entry without a readable key. A key itself may have the number -1. */
+  /** The transition number of an entry without a readable key. A real key may have -1. */
   private static final long NO_TRANSITION = -2;
 
-  /** Reads an entry. One that is done and has no result has succeeded. */
+  /** Reads an entry. An entry that is done and has no result counts as successful. */
   public static HistoryEntry of(Element xml) {
     OperationRecord entry = new OperationRecord(xml);
     return new HistoryEntry(
@@ -69,13 +73,17 @@ public record HistoryEntry(
     return magic.substring(magic.indexOf(';') + 1);
   }
 
+  public Task task() {
+    return Task.of(operation);
+  }
+
   public boolean isProbe() {
-    return task.equals("monitor") && intervalMillis == 0;
+    return task() == Task.MONITOR && intervalMillis == 0;
   }
 
   /**
-   * Whether a probe found that the resource cannot run on this node, and so does not: its software
-   * is missing, or a parameter is invalid there.
+   * Whether a probe found the resource unable to run on this node: its software is missing, or a
+   * parameter is invalid there.
    */
   public boolean foundUnusable() {
     return isProbe()
@@ -84,7 +92,7 @@ public record HistoryEntry(
             || status == OperationRecord.NOT_INSTALLED);
   }
 
-  /** Whether a look at the resource gave one of the answers that are no failure. */
+  /** Whether the result is a regular state (running, stopped, promoted) and not an error. */
   public boolean isClean() {
     return switch (rc) {
       case OcfResult.OK,
@@ -97,7 +105,7 @@ public record HistoryEntry(
     };
   }
 
-  /** The coordinator's name that gave the order, or the empty string. */
+  /** The name of the DC that sent the order, or the empty string. */
   String coordinator() {
     return key(xml).map(TransitionKey::coordinator).orElse("");
   }
@@ -124,44 +132,13 @@ public record HistoryEntry(
     if (newStatus == status) {
       return this;
     }
-    return new HistoryEntry(
-        xml,
-        id,
-        key,
-        task,
-        intervalMillis,
-        callId,
-        rc,
-        newStatus,
-        targetRc,
-        changed,
-        isLastFailure,
-        digest,
-        restartDigest);
-  }
-
-  HistoryEntry withRc(int newRc) {
-    return new HistoryEntry(
-        xml,
-        id,
-        key,
-        task,
-        intervalMillis,
-        callId,
-        newRc,
-        status,
-        targetRc,
-        changed,
-        isLastFailure,
-        digest,
-        restartDigest);
+    return withStatus(newStatus);
   }
 
   /**
-   * Which of two entries of one resource is newer: negative if {@code a} is older.
+   * Compares two entries of one resource by age: negative if {@code a} is older.
    *
-   * <p>A result has a call number. An order that is still pending has none, and is put by the
-   * transition that it belongs to.
+   * <p>A result has a call number. A pending order has none, and is sorted by its transition.
    */
   public static int compareAge(HistoryEntry a, HistoryEntry b) {
     if (a.id.equals(b.id)) {
@@ -182,14 +159,14 @@ public record HistoryEntry(
     return Long.compare(a.transition(), b.transition());
   }
 
-  /** The last of these entries that is not of a recurring call. */
+  /** The last non-recurring call among the entries. */
   static Optional<HistoryEntry> lastCall(List<HistoryEntry> entries) {
     return entries.stream()
         .filter(entry -> entry.intervalMillis() == 0)
         .max(Comparator.comparingInt(HistoryEntry::callId));
   }
 
-  /** Names the call, also while the entry is a projected one. */
+  /** Identifies the call. A projected entry and its real result have the same identifier. */
   public String call() {
     String key = xml().attribute("transition-key", Integer.toString(callId()));
     return xml().attribute(AWAITED, key + xml().attribute(PROJECTED, ""));

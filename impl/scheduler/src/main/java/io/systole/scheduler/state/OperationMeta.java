@@ -11,6 +11,7 @@ import io.systole.cib.resources.OperationOptions;
 import io.systole.cib.rules.Dates;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Values;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -46,7 +47,7 @@ public final class OperationMeta {
     this.defaults = defaults;
   }
 
-  /** The operation that a resource configures for a task, if it does. */
+  /** The operation that a resource configures for a task, or null. */
   public static @Nullable Operation find(
       Resource resource, String task, long interval, boolean disabledToo) {
     for (Operation operation : resource.operations) {
@@ -54,7 +55,7 @@ public final class OperationMeta {
         return operation;
       }
     }
-    if (task.equals("migrate_to") || task.equals("migrate_from")) {
+    if (Task.of(task) == Task.MIGRATE_TO || Task.of(task) == Task.MIGRATE_FROM) {
       return find(resource, "migrate", 0, disabledToo);
     }
     return null;
@@ -76,7 +77,7 @@ public final class OperationMeta {
         configured == null
             ? new LinkedHashMap<>()
             : OperationOptions.own(sets, configured.xml().without("id"), input);
-    if (task.equals("monitor") && interval == 0 && !meta.containsKey("timeout")) {
+    if (Task.of(task) == Task.MONITOR && interval == 0 && !meta.containsKey("timeout")) {
       Operation model = mostFrequentMonitor(resource);
       if (model != null) {
         timeoutOf(model, input).ifPresent(t -> meta.put("timeout", t));
@@ -94,19 +95,20 @@ public final class OperationMeta {
     if (onFailIsNonsense(meta, resource, task, interval)) {
       meta.remove("on-fail");
     }
-    if (task.equals("demote") && !meta.containsKey("on-fail")) {
+    if (Task.of(task) == Task.DEMOTE && !meta.containsKey("on-fail")) {
       onFailOfPromotedMonitor(resource).ifPresent(value -> meta.put("on-fail", value));
     }
     return meta;
   }
 
   /**
-   * Source: Pacemaker Explained, "Operation Properties", the default of {@code on-fail}. But only a
-   * demotion's own {@code ignore} lets another instance be promoted after it has failed.
+   * The default {@code on-fail} of a demotion. Source: Pacemaker Explained, "Operation Properties".
+   * But {@code ignore} is not inherited: only a demotion's own {@code ignore} lets another instance
+   * be promoted after a failed demotion.
    */
   private static Optional<String> onFailOfPromotedMonitor(Resource resource) {
     return resource.operations.stream()
-        .filter(op -> op.enabled() && op.name().equals("monitor") && op.intervalMillis() > 0)
+        .filter(op -> op.enabled() && Task.of(op.name()) == Task.MONITOR && op.intervalMillis() > 0)
         .filter(op -> isPromoted(op.xml().attribute("role", "")))
         .flatMap(op -> op.xml().attribute("on-fail").stream())
         .filter(value -> !value.matches("(?i)demote|ignore|nothing"))
@@ -126,7 +128,7 @@ public final class OperationMeta {
     for (Operation operation : resource.operations) {
       boolean candidate =
           operation.enabled()
-              && operation.name().equals("monitor")
+              && Task.of(operation.name()) == Task.MONITOR
               && operation.intervalMillis() > 0;
       if (candidate && (found == null || operation.intervalMillis() < found.intervalMillis())) {
         found = operation;
@@ -136,7 +138,8 @@ public final class OperationMeta {
   }
 
   private long timeout(Resource resource, String task, Map<String, String> meta) {
-    if (resource.isFenceDevice() && (task.equals("monitor") || task.equals("start"))) {
+    if (resource.isFenceDevice()
+        && (Task.of(task) == Task.MONITOR || Task.of(task) == Task.START)) {
       String own = Parameters.of(sets, now, resource, null).get("pcmk_monitor_timeout");
       if (own != null) {
         return Values.millis(own).orElse(STANDARD_TIMEOUT);
@@ -146,7 +149,7 @@ public final class OperationMeta {
     return millis <= 0 ? STANDARD_TIMEOUT : millis;
   }
 
-  /** A start may be put off, or a recurring operation be tied to a moment. */
+  /** Sets {@code start-delay} in milliseconds, from its own value or {@code interval-origin}. */
   private void delay(Map<String, String> meta, long interval) {
     String delay = meta.get("start-delay");
     if (delay != null) {
@@ -168,12 +171,12 @@ public final class OperationMeta {
       Map<String, String> meta, Resource resource, String task, long interval) {
     String value = meta.getOrDefault("on-fail", "").toLowerCase(Locale.ROOT);
     boolean demote = value.equals("demote");
-    boolean promotes = task.equals("promote");
+    boolean promotes = Task.of(task) == Task.PROMOTE;
     boolean watchesPromoted =
-        task.equals("monitor") && interval > 0 && isPromoted(meta.getOrDefault("role", ""));
+        Task.of(task) == Task.MONITOR && interval > 0 && isPromoted(meta.getOrDefault("role", ""));
     boolean needsAStop = value.equals("stop") || value.equals("standby");
     return (demote && !promotes && !watchesPromoted)
-        || (task.equals("stop") && needsAStop && resource.isPrimitive());
+        || (Task.of(task) == Task.STOP && needsAStop && resource.isPrimitive());
   }
 
   /** The policy for the failures of an operation. A connection has only its {@code on-fail}. */
@@ -186,8 +189,8 @@ public final class OperationMeta {
   }
 
   /**
-   * Whether a recurring operation is not to run now. The monitor of a connection reports its loss,
-   * and one for the role Stopped guards promise 1, so these have no pause.
+   * Whether a recurring operation is paused now. Two monitors are never paused: a connection's
+   * monitor reports its loss, and a monitor for the role Stopped guards promise 1.
    */
   public boolean isPaused(Resource resource, Operation operation) {
     if (operation.intervalMillis() == 0 || !operation.enabled() || resource.isConnection) {
@@ -197,7 +200,7 @@ public final class OperationMeta {
     return paused && Role.parse(operation.xml().attribute("role", "")).orElse(null) != Role.STOPPED;
   }
 
-  /** A set that disables an operation goes before its attribute {@code enabled="true"}. */
+  /** An attribute set that disables an operation overrides its {@code enabled="true"}. */
   private boolean isEnabled(Resource resource, Operation operation) {
     Definition.Task known = resource.definition.task(operation.name(), operation.intervalMillis());
     if (known.enabled == null) {
@@ -221,17 +224,17 @@ public final class OperationMeta {
   /**
    * Returns the response to a failure of the operation.
    *
-   * @param counted its fail count on that node
+   * @param counted the operation's fail count on the node
    */
   public OnFail onFail(Resource resource, String task, long interval, int counted) {
     FailurePolicy policy = policy(resource, task, interval);
     String value = policy.onFail(counted);
-    // Neither a start nor a probe that fails has lost a connection that was there.
+    // A failed start or probe does not mean that an established connection was lost.
     boolean losesNode =
         resource.isConnection
             && resource.container == null
-            && !task.equals("start")
-            && !(task.equals("monitor") && interval == 0);
+            && Task.of(task) != Task.START
+            && !(Task.of(task) == Task.MONITOR && interval == 0);
     if (losesNode && !resource.status.managed) {
       return OnFail.STOP;
     }
@@ -241,7 +244,7 @@ public final class OperationMeta {
       case "fence" ->
           options.fencing()
               ? OnFail.FENCE
-              : policy.isLimited() && task.equals("stop") ? OnFail.BLOCK : OnFail.STOP;
+              : policy.isLimited() && Task.of(task) == Task.STOP ? OnFail.BLOCK : OnFail.STOP;
       case "standby" -> OnFail.STANDBY;
       case "ignore", "nothing" -> OnFail.IGNORE;
       case "migrate" -> OnFail.BAN;
@@ -257,7 +260,7 @@ public final class OperationMeta {
       // A resource that failed in a container is restarted in a new container.
       return OnFail.RESTART_CONTAINER;
     }
-    if (task.equals("stop")) {
+    if (Task.of(task) == Task.STOP) {
       return options.fencing() ? OnFail.FENCE : OnFail.BLOCK;
     }
     return OnFail.RESTART;

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -27,12 +28,12 @@ public final class ResourceStatus {
   boolean stopFirst;
   boolean startPending;
   boolean expiresAfterRecovery;
-  boolean doubted;
+  boolean possiblyActive;
   boolean lacksTicket;
   boolean ignoresFailure;
   boolean unmigratable;
 
-  /** Whether it is to be stopped wherever it turns out to be. */
+  /** Whether the resource has to be stopped on whichever node it turns out to run. */
   boolean mustStop;
 
   private String heldFor = "";
@@ -45,12 +46,12 @@ public final class ResourceStatus {
   @Nullable Node partialMigrationSource;
   List<Node> running = new ArrayList<>();
 
-  /** By the node's index. */
+  /** Marks the nodes on which the resource's state is known, by the node's index. */
   final BitSet known = new BitSet();
 
   Map<Node, History> histories = new LinkedHashMap<>();
 
-  // Nearly all resources have none of these, so each is made for its first element.
+  // These are empty for nearly all resources, so each is allocated on first use.
   private List<Node> danglingMigrations = ImmutableList.of();
   private Map<Node, Unusable> unusableOn = ImmutableMap.of();
   private Set<Node> mustStopOn = ImmutableSet.of();
@@ -66,12 +67,12 @@ public final class ResourceStatus {
    */
   public record History(RecordedHistory recorded, List<HistoryEntry> recurring) {
 
-    /** The resource's name there. */
+    /** The resource's name on the node. */
     public String name() {
       return recorded.name();
     }
 
-    /** Oldest first. */
+    /** The history's entries, oldest first. */
     public List<HistoryEntry> entries() {
       return recorded.entries();
     }
@@ -79,7 +80,7 @@ public final class ResourceStatus {
 
   ResourceStatus() {}
 
-  /** All has been read. */
+  /** Makes the status immutable after the CIB has been read. */
   void freeze() {
     running = ImmutableList.copyOf(running);
     danglingMigrations = ImmutableList.copyOf(danglingMigrations);
@@ -140,7 +141,7 @@ public final class ResourceStatus {
     return role;
   }
 
-  /** The role that status and configuration ask for; unknown if nothing special. */
+  /** The role that status and configuration require; {@code UNKNOWN} if they require none. */
   public Role nextRole() {
     return nextRole;
   }
@@ -160,22 +161,22 @@ public final class ResourceStatus {
     return heldFor;
   }
 
-  /** Whether only the resources of its guest keep the cluster from managing it. */
+  /** Whether this is blocked only because of the unmanaged resources in its guest. */
   public boolean isHeld() {
     return !heldFor.isEmpty();
   }
 
-  /** Whether it is blocked, and nothing may rely on it. A held machine works. */
+  /** Whether the resource is blocked, so nothing may rely on it. A held machine still works. */
   public boolean isAbandoned() {
     return blocked && !isHeld();
   }
 
   /** Whether the plan has to stop the resource, because the result of an operation is lost. */
-  public boolean doubted() {
-    return doubted;
+  public boolean possiblyActive() {
+    return possiblyActive;
   }
 
-  /** Whether a failure that may not be touched keeps the cluster's hands off. */
+  /** Whether the cluster must not touch the resource, as after a failure that blocks it. */
   public boolean blocked() {
     return blocked;
   }
@@ -185,7 +186,7 @@ public final class ResourceStatus {
     return expiresAfterRecovery;
   }
 
-  /** The last call on a node that was not a recurring one. */
+  /** The last non-recurring call on a node. */
   public Optional<HistoryEntry> lastCall(Node node) {
     return Optional.ofNullable(histories.get(node))
         .flatMap(history -> HistoryEntry.lastCall(history.entries()));
@@ -195,20 +196,20 @@ public final class ResourceStatus {
   boolean hasFailedToStart() {
     return histories.values().stream()
             .flatMap(history -> history.entries().stream())
-            .anyMatch(one -> one.isLastFailure() && one.task().equals("start"))
+            .anyMatch(one -> one.isLastFailure() && one.task() == Task.START)
         && running.stream()
             .flatMap(node -> lastCall(node).stream())
-            .filter(last -> last.status() != OperationRecord.PENDING && !last.task().equals("stop"))
+            .filter(last -> last.status() != OperationRecord.PENDING && last.task() != Task.STOP)
             .noneMatch(
                 last -> last.rc() == OcfResult.OK && !last.xml().has(HistoryEntry.PROJECTED));
   }
 
   /**
-   * Whether the resource may lack this role although it counts as active: the last call that leads
-   * there has failed or lost its result, or its remote node is to be fenced.
+   * Whether the resource may lack this role although it counts as active: the last call towards the
+   * role has failed or lost its result, or the resource's remote node is to be fenced.
    */
   public boolean mayLack(Role goal) {
-    if (doubted || running.stream().anyMatch(Node::remoteRequiresReset)) {
+    if (possiblyActive || running.stream().anyMatch(Node::remoteRequiresReset)) {
       return true;
     }
     return failed
@@ -217,12 +218,12 @@ public final class ResourceStatus {
             .filter(last -> last.status() != OperationRecord.PENDING && last.rc() != OcfResult.OK)
             .map(HistoryEntry::task)
             .anyMatch(task ->
-                task.equals("start")
-                    || task.equals("migrate_from")
-                    || (task.equals("promote") && goal == Role.PROMOTED));
+                task == Task.START
+                    || task == Task.MIGRATE_FROM
+                    || (task == Task.PROMOTE && goal == Role.PROMOTED));
   }
 
-  /** Whether it counts as active on a node only because its probe has failed there. */
+  /** Whether the resource counts as active on a node only because its probe failed there. */
   public boolean hasFailedProbe() {
     return failed
         && running.stream()
@@ -239,7 +240,7 @@ public final class ResourceStatus {
     return failed;
   }
 
-  /** Whether it must be stopped before anything else, because it failed. */
+  /** Whether the resource must be stopped before anything else, because it failed. */
   public boolean stopFirst() {
     return stopFirst;
   }
@@ -252,7 +253,7 @@ public final class ResourceStatus {
     return ignoresFailure;
   }
 
-  /** The name that the history calls an instance of an anonymous clone by, or the empty string. */
+  /** The name of an anonymous clone's instance in the history, or the empty string. */
   public String historyName() {
     return historyName;
   }
@@ -265,12 +266,12 @@ public final class ResourceStatus {
     return pendingNode;
   }
 
-  /** The node that was shut down and for which it is kept, or null. */
+  /** The node that was shut down and to which the resource is locked, or null. */
   public @Nullable Node lockNode() {
     return lockNode;
   }
 
-  /** Since when, in seconds since the epoch, it is kept for {@link #lockNode}. */
+  /** Since when the resource is locked to {@link #lockNode}, in seconds since the epoch. */
   public long lockTime() {
     return lockTime;
   }
@@ -283,7 +284,7 @@ public final class ResourceStatus {
     return partialMigrationSource;
   }
 
-  /** The nodes on which it is, or must be assumed to be, active. */
+  /** The nodes on which the resource is active, or must be assumed to be active. */
   public List<Node> running() {
     return running;
   }
@@ -297,7 +298,7 @@ public final class ResourceStatus {
     return known.get(node.index);
   }
 
-  /** On how many nodes it is {@linkplain #knownOn known}. */
+  /** On how many nodes the resource's state is {@linkplain #knownOn known}. */
   public int knownCount() {
     return known.cardinality();
   }
@@ -325,10 +326,7 @@ public final class ResourceStatus {
     return mustStopOn;
   }
 
-  /**
-   * Returns the nodes on which a required stop was already reported. A restart still stops it
-   * there.
-   */
+  /** The nodes on which a required stop was already reported. A restart still stops it there. */
   public Set<Node> mayStopOn() {
     return mayStopOn;
   }
@@ -347,7 +345,7 @@ public final class ResourceStatus {
     return expiredMonitors.contains(Map.entry(node, id));
   }
 
-  /** Whether a failed migration forbids another. */
+  /** Whether a failed migration forbids another migration. */
   public boolean unmigratable() {
     return unmigratable;
   }
@@ -361,7 +359,7 @@ public final class ResourceStatus {
     return running.size() == 1 ? running.get(0) : null;
   }
 
-  /** Whether a ticket that it depends on is not granted, or is in standby. */
+  /** Whether a ticket that the resource depends on is not granted, or is in standby. */
   public boolean lacksTicket() {
     return lacksTicket;
   }

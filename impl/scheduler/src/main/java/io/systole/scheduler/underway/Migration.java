@@ -8,6 +8,7 @@ import io.systole.cib.history.Intent;
 import io.systole.cib.history.Sighting;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.HistoryEntry;
 import java.util.Comparator;
@@ -19,8 +20,8 @@ import java.util.Optional;
 /**
  * A live migration that has begun.
  *
- * @param entries those of its operations that have been ordered
- * @param change how the resource's parameters have changed since it began
+ * @param entries the ledger's entries of the migration's operations that have been ordered
+ * @param change how the resource's parameters have changed since the migration began
  */
 public record Migration(
     String resource,
@@ -29,7 +30,7 @@ public record Migration(
     ImmutableList<Intent> entries,
     Digests.Change change) {
 
-  /** The migrations among the entries, each with the stops and reloads at its ends. */
+  /** The migrations in the ledger, each with the stops and reloads on its source and target. */
   static List<Migration> among(UnderWay underWay) {
     Map<List<String>, Migration> found = new LinkedHashMap<>();
     for (Intent first : underWay.entries()) {
@@ -52,40 +53,40 @@ public record Migration(
             .collect(toImmutableList());
     Digests.Change change =
         entries.stream()
-            .filter(one -> one.call().is("migrate_to"))
+            .filter(one -> one.call().is(Task.MIGRATE_TO))
             .findFirst()
             .map(underWay::changeSince)
             .orElse(Digests.Change.SAME);
     return new Migration(first.call().resource(), source, target, entries, change);
   }
 
-  /** The repetition of a lost operation takes its place. */
-  public Optional<Intent> entry(String operation) {
+  /** The entry for a task. The repetition of a lost operation takes precedence. */
+  public Optional<Intent> entry(Task task) {
     return entries.stream()
-        .filter(one -> one.call().is(operation))
+        .filter(one -> one.call().is(task))
         .min(Comparator.comparing(one -> one.stage() == Intent.Stage.LOST));
   }
 
   boolean hasArrived() {
-    return entry("migrate_from").filter(from -> from.stage() == Intent.Stage.DONE).isPresent();
+    return entry(Task.MIGRATE_FROM).filter(from -> from.stage() == Intent.Stage.DONE).isPresent();
   }
 
   /** Whether the resource has arrived, and the maintenance of the source holds its stop back. */
   boolean isHalted(UnderWay underWay) {
     return hasArrived()
-        && entry("stop").isEmpty()
+        && entry(Task.STOP).isEmpty()
         && underWay.isReachable(source)
         && underWay.subjects().node(source).maintenance();
   }
 
   /** Whether the resource can still arrive on the target, or has arrived there. */
   boolean canGoOn(UnderWay underWay) {
-    boolean arrives = entry("migrate_from").isPresent();
+    boolean arrives = entry(Task.MIGRATE_FROM).isPresent();
     return underWay.isReachable(target)
         && entries.stream().filter(one -> one.call().migrates()).allMatch(underWay::succeeds)
         && entries.stream()
             .noneMatch(
-                one -> one.call().is("stop") && !(arrives && one.call().node().equals(source)))
+                one -> one.call().is(Task.STOP) && !(arrives && one.call().node().equals(source)))
         && (arrives
             || (underWay.isReachable(source)
                 && change != Digests.Change.RESTART
@@ -94,7 +95,7 @@ public record Migration(
 
   /** After a new connection, a source only reports that it may hold the resource. */
   private boolean mayHaveStayed(UnderWay underWay) {
-    return entry("migrate_to").filter(to -> to.stage() == Intent.Stage.DONE).isPresent()
+    return entry(Task.MIGRATE_TO).filter(to -> to.stage() == Intent.Stage.DONE).isPresent()
         && Sighting.of(
                 source, StatusHistories.of(underWay.present().cib(), resource, source), _ -> false)
             .flatMap(Sighting::role)
@@ -103,8 +104,8 @@ public record Migration(
   }
 
   /**
-   * Whether the histories have all that a plan needs: an operation after the arrival has failed, or
-   * an administrator or a DC without a ledger has taken the resource over.
+   * Whether the histories suffice for a plan: an operation after the arrival has failed, or an
+   * administrator or a DC without a ledger has taken the resource over.
    */
   boolean isLeftToHistory(UnderWay underWay) {
     if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == Intent.Stage.LOST)) {
@@ -116,12 +117,11 @@ public record Migration(
         underWay.isReachable(source)
             ? subjects.last(resource, subjects.node(source))
             : Optional.empty();
-    if (entry("migrate_to").isPresent() && last.filter(this::isForeign).isPresent()) {
+    if (entry(Task.MIGRATE_TO).isPresent() && last.filter(this::isForeign).isPresent()) {
       return true;
     }
     boolean refreshed =
-        underWay.isReachable(source)
-            && last.filter(one -> one.task().equals("migrate_to")).isEmpty();
+        underWay.isReachable(source) && last.filter(one -> one.task() == Task.MIGRATE_TO).isEmpty();
     boolean managed =
         subjects.named(resource).stream()
             .allMatch(one -> one.status().managed() || one.status().isHeld());

@@ -9,6 +9,7 @@ import io.systole.cib.resources.IgnoredFailures;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -25,17 +26,18 @@ import java.util.stream.Stream;
 
 /**
  * The claims that neither the histories nor the ledger's entries explain. The ledger refuses to
- * activate the resource beside them, so a plan has to end or confirm each one first.
+ * activate the resource elsewhere, so a plan has to end or confirm each claim first.
  *
- * @param probed those for which a probe is planned
- * @param doubted those that count as active, so that they are stopped or their node is fenced
+ * @param probed the claims for which a probe is planned
+ * @param possiblyActive the claims that count as active, so that they are stopped or their node is
+ *     fenced
  * @param unheard the remote nodes whose claims are known only after the next connection
  */
 public record OpenClaims(
-    UnderWay underWay, List<Open> probed, List<Open> doubted, List<Node> unheard) {
+    UnderWay underWay, List<Open> probed, List<Open> possiblyActive, List<Node> unheard) {
 
   /**
-   * A claim with its subjects.
+   * A claim with its resource and node.
    *
    * @param refuted whether the history has results, which the plan then leaves out
    */
@@ -73,12 +75,12 @@ public record OpenClaims(
     return all;
   }
 
-  /** The same claims, where these count as active. */
-  public OpenClaims doubting(List<Open> more) {
+  /** A copy in which the given claims count as active instead of being probed. */
+  public OpenClaims assumingActive(List<Open> more) {
     return new OpenClaims(
         underWay,
         probed.stream().filter(one -> !more.contains(one)).toList(),
-        Stream.concat(doubted.stream(), more.stream()).toList(),
+        Stream.concat(possiblyActive.stream(), more.stream()).toList(),
         unheard);
   }
 
@@ -89,7 +91,10 @@ public record OpenClaims(
         .map(probe -> Claim.of(probe.call().resource(), probe.call().node(), Claim.Role.LEFT, ""));
   }
 
-  /** The places that the rest of a migration, a doubt or a running operation takes care of. */
+  /**
+   * The pairs of resource and node whose claims a migration, the stop of a possibly active resource
+   * or a running operation will resolve.
+   */
   private static Set<List<String>> planned(UnderWay underWay) {
     Set<List<String>> places = new LinkedHashSet<>();
     underWay.single().stream()
@@ -104,8 +109,10 @@ public record OpenClaims(
                   : !migration.hasArrived())
           .forEach(node -> places.add(place(migration.resource(), node)));
     }
-    for (Doubt doubt : underWay.doubts()) {
-      doubt.openNodes(underWay).forEach(node -> places.add(place(doubt.call().resource(), node)));
+    for (PossiblyActive candidate : underWay.possiblyActive()) {
+      candidate
+          .openNodes(underWay)
+          .forEach(node -> places.add(place(candidate.call().resource(), node)));
     }
     return places;
   }
@@ -131,7 +138,7 @@ public record OpenClaims(
     }
     Element history = StatusHistories.of(underWay.present().cib(), claim.resource(), claim.node());
     if (underWay.hasArrivedOutdated(claim, resource.get(), history)) {
-      doubted.add(new Open(claim, resource.get(), node, true));
+      possiblyActive.add(new Open(claim, resource.get(), node, true));
       return;
     }
     boolean sends = isSender || hasSentUnseen(claim, history);
@@ -144,16 +151,16 @@ public record OpenClaims(
     if (underWay.isDown(claim.node())) {
       // A fencing ends no claim that a migration may still reach.
       if (resource.get().needsFencing() && claim.sender().isEmpty()) {
-        doubted.add(open);
+        possiblyActive.add(open);
       }
     } else if (node.isMember() && node.unclean()) {
       // The fencing ends the claim. Only an instance that counts as active is announced then.
       if (resource.get().top().notifies()) {
-        doubted.add(open);
+        possiblyActive.add(open);
       }
     } else if (hasFailedProbe(
         claim.resource(), sends ? Optional.of(claim.node()) : claim.sender())) {
-      doubted.add(open);
+      possiblyActive.add(open);
     } else if (sends || asksForProbe(underWay, open, history)) {
       probed.add(open);
     } else {
@@ -162,8 +169,8 @@ public record OpenClaims(
   }
 
   /**
-   * The history of another node can show a claim. A running operation may replace that history, or
-   * stop the machine of that node.
+   * Whether the history that shows a claim may be lost. It can belong to another node, and a
+   * running operation may replace that history or stop that node's machine.
    */
   private boolean mayLoseWitness(Claim claim) {
     Stream<String> machine =
@@ -182,7 +189,7 @@ public record OpenClaims(
   private static boolean hasSentUnseen(Claim claim, Element history) {
     return claim.role() != Claim.Role.LEFT
         && Sighting.last(history)
-            .filter(last -> last.operation().equals("migrate_to") && last.isAsExpected())
+            .filter(last -> last.task() == Task.MIGRATE_TO && last.isAsExpected())
             .isPresent();
   }
 
@@ -194,7 +201,7 @@ public record OpenClaims(
         .isPresent();
   }
 
-  /** A failure has left the claim. The plan ends it only if it recovers from that failure. */
+  /** Adds a claim that a failure has left, unless the recovery from that failure ends it. */
   private void addFailed(Open open, Element history) {
     OperationRecord last = Sighting.last(history).orElseThrow();
     Optional<Resource> active =
@@ -202,14 +209,14 @@ public record OpenClaims(
             .filter(one -> one.status().running().contains(open.node))
             .findFirst();
     // An expired failure of a migration leaves nothing to recover from.
-    if ((last.operation().startsWith("migrate_") && (last.isAsExpected() || active.isPresent()))
+    if ((last.task().migrates() && (last.isAsExpected() || active.isPresent()))
         || active.filter(one -> one.status().managed() && one.status().stopFirst()).isPresent()) {
       return;
     }
     boolean probeHasFailed =
-        last.operation().equals("monitor") && !last.isAsExpected() && !findsActive(last);
+        last.task() == Task.MONITOR && !last.isAsExpected() && !findsActive(last);
     boolean untouchable = active.filter(one -> !one.status().managed()).isPresent();
-    (probeHasFailed || untouchable ? doubted : probed).add(open);
+    (probeHasFailed || untouchable ? possiblyActive : probed).add(open);
   }
 
   private static boolean findsActive(OperationRecord probe) {
@@ -231,9 +238,9 @@ public record OpenClaims(
   /** A probe would hide a failure or a migration, which the plan recovers from in its own way. */
   private static boolean asksForProbe(UnderWay underWay, Open open, Element history) {
     ClusterState present = underWay.present();
-    return switch (Sighting.last(history).map(OperationRecord::operation).orElse("")) {
-      case "migrate_to", "migrate_from" -> false;
-      case "monitor", "stop", "demote" ->
+    return switch (Sighting.last(history).map(OperationRecord::task).orElse(Task.OTHER)) {
+      case MIGRATE_TO, MIGRATE_FROM -> false;
+      case MONITOR, STOP, DEMOTE ->
           Sighting.of(
                   open.claim.node(),
                   history,

@@ -15,6 +15,7 @@ import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.HistoryEntry;
@@ -29,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The entries of the ledger, sorted by what a plan may assume of them. */
+/** The entries of the ledger, classified by what a plan may assume about them. */
 public final class UnderWay {
   private final ClusterState present;
   private final Subjects subjects;
@@ -37,7 +38,7 @@ public final class UnderWay {
   private final ImmutableList<Claim> claims;
   private final ImmutableListMultimap<String, Intent> byResource;
   private final List<Migration> migrations = new ArrayList<>();
-  private final List<Doubt> doubts = new ArrayList<>();
+  private final List<PossiblyActive> possiblyActive = new ArrayList<>();
   private final Set<Intent> ofMigrations = new LinkedHashSet<>();
 
   private UnderWay(ClusterState present, ImmutableList<Intent> entries) {
@@ -54,7 +55,7 @@ public final class UnderWay {
     return new UnderWay(present, entries).sorted(List.of());
   }
 
-  /** The same entries if these migrations are not completed. */
+  /** Classifies the entries again, on the assumption that these migrations are not completed. */
   public UnderWay abandoning(List<Migration> abandoned) {
     return new UnderWay(present, entries).sorted(abandoned);
   }
@@ -70,30 +71,30 @@ public final class UnderWay {
         migrations.add(migration);
         ofMigrations.addAll(migration.entries());
       } else {
-        doubt(ImmutableList.of(migration.source(), migration.target()), migration.entries());
+        assumeActive(ImmutableList.of(migration.source(), migration.target()), migration.entries());
       }
     }
     for (Intent intent : entries) {
-      if (isInDoubt(intent) && intent.call().changesRole() && !taken.contains(intent)) {
+      if (hasUnknownOutcome(intent) && intent.call().changesRole() && !taken.contains(intent)) {
         ImmutableList<Intent> related =
             entriesOf(intent.call().resource()).stream()
                 .filter(one -> one.call().sharesInstance(intent.call()) && one.call().changesRole())
                 .filter(one ->
-                    isInDoubt(one)
-                        || (one.kept() && (one.call().is("stop") || one.call().is("demote"))))
+                    hasUnknownOutcome(one)
+                        || (one.kept() && (one.call().is(Task.STOP) || one.call().is(Task.DEMOTE))))
                 .collect(toImmutableList());
         taken.addAll(related);
-        doubt(ImmutableList.of(intent.call().node()), related);
+        assumeActive(ImmutableList.of(intent.call().node()), related);
       }
     }
     return this;
   }
 
-  /** A fence device may be active twice, and a remote node accepts only one connection. */
-  private void doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> related) {
+  /** Skips fence devices, which may run twice, and connections, of which a node accepts one. */
+  private void assumeActive(ImmutableList<NodeName> nodes, ImmutableList<Intent> related) {
     AgentName agent = related.getFirst().call().agent();
     if (!agent.isFenceDevice() && !agent.isConnection()) {
-      doubts.add(new Doubt(nodes, related));
+      possiblyActive.add(new PossiblyActive(nodes, related));
     }
   }
 
@@ -118,7 +119,7 @@ public final class UnderWay {
     return claims;
   }
 
-  /** A DC of an older release writes none. */
+  /** Whether the ledger records claims. A DC of an older release writes none. */
   boolean hasClaims() {
     return present.cib().child("status").flatMap(ClaimSection::writer).isPresent();
   }
@@ -129,7 +130,7 @@ public final class UnderWay {
             one -> one.resource().equals(resource) && NodeName.same(one.node().value(), node));
   }
 
-  /** The probes that have run or run while a forgotten migration could not be ruled out. */
+  /** The running or finished probes that began before a forgotten migration was ruled out. */
   public List<Intent> earlyProbes() {
     return entries.stream()
         .filter(one -> one.kept() && one.call().isProbe() && isReachable(one.call().node()))
@@ -159,8 +160,8 @@ public final class UnderWay {
     return migrations;
   }
 
-  public List<Doubt> doubts() {
-    return doubts;
+  public List<PossiblyActive> possiblyActive() {
+    return possiblyActive;
   }
 
   /** The running operations that are not part of {@link #migrations}. */
@@ -186,7 +187,7 @@ public final class UnderWay {
     return intent.stage() == Intent.Stage.DONE || runs(intent);
   }
 
-  boolean isInDoubt(Intent intent) {
+  boolean hasUnknownOutcome(Intent intent) {
     return intent.stage() == Intent.Stage.LOST || (intent.isOpen() && !runs(intent));
   }
 
@@ -223,7 +224,7 @@ public final class UnderWay {
     if (node == null || resource.isEmpty() || intent.details().digest().isEmpty()) {
       return Digests.Change.SAME;
     }
-    // The last entry knows which parameters a reload can change.
+    // The last entry of the history lists the parameters that a reload can change.
     Element ordered =
         subjects
             .last(call.resource(), node)
@@ -241,8 +242,8 @@ public final class UnderWay {
   }
 
   /**
-   * Whether only a probe has seen a migration arrive, and the parameters have changed since it
-   * began. That probe has recorded the new parameters, and the claim has those in use.
+   * Whether only a probe has seen a migration arrive, and the parameters have changed since the
+   * migration began. The probe has recorded the new parameters, but the claim has those in use.
    */
   boolean hasArrivedOutdated(Claim claim, Resource resource, Element history) {
     if (!resource.allowsMigration()) {
@@ -251,11 +252,12 @@ public final class UnderWay {
     String inUse = claim.digest().isEmpty() ? digestOfSource(claim) : claim.digest();
     Digests digests = digests();
     return Sighting.last(history)
-        .filter(last -> last.operation().equals("monitor") && last.rc() == OcfResult.OK)
+        .filter(last -> last.task() == Task.MONITOR && last.rc() == OcfResult.OK)
         .map(OperationRecord::element)
         .filter(probe -> !inUse.isEmpty() && !probe.attribute("op-digest", "").equals(inUse))
         .map(probe ->
-            HistoryEntry.of(probe.with("operation", "migrate_to").with("op-digest", inUse)))
+            HistoryEntry.of(
+                probe.with("operation", Task.MIGRATE_TO.word()).with("op-digest", inUse)))
         .filter(sent ->
             present.nodes().stream()
                 .noneMatch(
@@ -264,8 +266,8 @@ public final class UnderWay {
   }
 
   /**
-   * The ledger ends with the last cluster node. A remote node keeps its claim, and probes with the
-   * parameters of its start. Empty if no such probe has missed the resource.
+   * The digest from a probe that did not find the resource on a remote source, or empty. The ledger
+   * ends with the last cluster node, but a remote node keeps its claim and its start's parameters.
    */
   private String digestOfSource(Claim claim) {
     return present.nodes().stream()
@@ -273,7 +275,7 @@ public final class UnderWay {
         .map(node -> StatusHistories.of(present.cib(), claim.resource(), new NodeName(node.name())))
         .filter(history -> history.has(Sighting.CLAIM))
         .flatMap(history -> Sighting.last(history).stream())
-        .filter(last -> last.operation().equals("monitor") && last.rc() == OcfResult.NOT_RUNNING)
+        .filter(last -> last.task() == Task.MONITOR && last.rc() == OcfResult.NOT_RUNNING)
         .map(last -> last.element().attribute("op-digest", ""))
         .findFirst()
         .orElse("");

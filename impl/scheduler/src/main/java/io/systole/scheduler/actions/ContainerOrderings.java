@@ -1,0 +1,45 @@
+package io.systole.scheduler.actions;
+
+import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
+import static io.systole.scheduler.preferences.Relation.ORDERED;
+import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST;
+import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
+
+import io.systole.kernel.Task;
+import io.systole.scheduler.state.Resource;
+
+/** Orders a contained resource: it starts after its container, and stops before it. */
+final class ContainerOrderings {
+
+  private final ActionsBuilder actions;
+
+  ContainerOrderings(ActionsBuilder actions) {
+    this.actions = actions;
+  }
+
+  void add(Resource resource) {
+    Resource container = resource.container();
+    if (container == null) {
+      return;
+    }
+    if (resource.isConnection()) {
+      // If the probe finds the container running, the connection need not be restarted.
+      actions.order(container, Task.MONITOR, resource, Task.STOP, Ordering.bits(ORDERED));
+    } else if (isNode(container)) {
+      return;
+    }
+    actions.order(
+        container,
+        Task.START,
+        resource,
+        Task.START,
+        Ordering.bits(FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS));
+    actions.order(resource, Task.STOP, container, Task.STOP, Ordering.bits(THEN_IMPLIES_FIRST));
+  }
+
+  /** Whether the container is a node, whose actions wait for the connection to it anyway. */
+  private static boolean isNode(Resource container) {
+    return container.isConnection()
+        || container.contents().stream().anyMatch(Resource::isConnection);
+  }
+}

@@ -1,0 +1,146 @@
+package io.systole.scheduler.actions;
+
+import static io.systole.scheduler.preferences.Relation.GUEST_ALLOWED;
+import static io.systole.scheduler.preferences.Relation.ORDERED;
+import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
+import io.systole.kernel.Task;
+import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.stream.Stream;
+
+/** Orders the starts and stops of resources relative to the fencing of a node. */
+final class FencingOrderings {
+
+  /** A migration makes a resource active on its target, as a start does. */
+  private static final ImmutableList<Task> ACTIVATIONS =
+      ImmutableList.of(Task.START, Task.PROMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM);
+
+  private final ActionsBuilder actions;
+  private final NotificationPoints notifications;
+
+  FencingOrderings(ActionsBuilder actions) {
+    this.actions = actions;
+    this.notifications = new NotificationPoints(actions);
+  }
+
+  void add(Node node, Action fencing) {
+    Resource connection = node.isRemote() ? node.connection() : null;
+    if (connection != null && connection.reconnectMillis() > 0) {
+      // Keep the connection's fail count until the node is fenced.
+      for (Action clear : actions.table.of(connection, Task.CLEAR_FAIL_COUNT, 0)) {
+        orderDirectly(fencing, clear, Ordering.bits(ORDERED));
+      }
+    }
+    for (Resource resource : actions.cluster.resources()) {
+      if (resource.isPrimitive() && actions.assignment.managed(resource)) {
+        orderStarts(resource, node, fencing);
+        orderStops(resource, node, fencing);
+      }
+    }
+  }
+
+  private void orderStarts(Resource resource, Node node, Action fencing) {
+    if (resource.requires() == Resource.Requires.NOTHING) {
+      return;
+    }
+    for (Task task : ACTIVATIONS) {
+      if (task == Task.MIGRATE_FROM && !actions.table.of(resource, Task.MIGRATE_TO, 0).isEmpty()) {
+        continue; // It follows the first half, which waits.
+      }
+      for (Action action : actions.table.of(resource, task, 0)) {
+        if (action.node != node && isApart(resource, node)) {
+          continue;
+        }
+        switch (action.needs) {
+          case NOTHING -> {
+            // The action need not wait for the fencing.
+          }
+          case FENCING, UNFENCING -> orderDirectly(fencing, action, Ordering.bits(ORDERED));
+          case QUORUM -> {
+            boolean mayBeThere =
+                task == Task.START
+                    && actions.assignment.scores(resource).has(node.index())
+                    && !known(resource, node);
+            if (mayBeThere) {
+              orderDirectly(fencing, action, Ordering.bits(ORDERED, UNRUNNABLE_FIRST_BLOCKS));
+            }
+          }
+        }
+      }
+    }
+  }
+
+  /**
+   * Whether a resource need not wait for the fencing of a guest, which is the stop of its machine
+   * and may take minutes. In a live plan, only resources wait that may be or become active there.
+   */
+  private boolean isApart(Resource resource, Node guest) {
+    if (!guest.isGuest() || guest.machine().isEmpty() || !actions.cluster.isForLivePlan()) {
+      return false;
+    }
+    boolean known =
+        guest.isReplica()
+            || resource.isConnection()
+            || resource.top().status().knownOn(guest)
+            || actions.preferences.discovery().mode(resource, guest) == Preferences.Discovery.NEVER;
+    return known
+        && Streams.concat(
+                Stream.ofNullable(guest.connection()),
+                guest.machine().stream(),
+                guest.running().stream())
+            .noneMatch(there -> there.isWithin(resource.outermost()));
+  }
+
+  /** Whether the resource's state on the node is known. Any anonymous instance counts. */
+  private static boolean known(Resource resource, Node node) {
+    if (resource.status().knownOn(node)) {
+      return true;
+    }
+    Resource parent = resource.parent();
+    return parent != null && parent.isClone() && !parent.unique() && parent.status().knownOn(node);
+  }
+
+  private void orderDirectly(Action first, Action then, int flags) {
+    actions.orderings.add(new Ordering(Ordering.End.only(first), Ordering.End.only(then), flags));
+  }
+
+  private void orderStops(Resource resource, Node node, Action fencing) {
+    boolean implied = resource.needsFencing() || node.isGuest();
+    // In a replica, the stop of the bundle follows the container's stop and covers this stop.
+    boolean direct = implied && !node.isReplica();
+    Resource top = resource.top();
+    Action topStop = actions.table.first(top, Task.STOP, 0, null);
+    for (Action stop : actions.table.of(resource, Task.STOP, 0)) {
+      if (stop.node != node) {
+        continue;
+      }
+      // The stop would never complete, so the fencing replaces it.
+      stop.pseudo = true;
+      stop.runnable = true;
+      notifications.addFenced(resource, stop, fencing);
+      if (implied) {
+        if (direct) {
+          orderDirectly(fencing, stop, Ordering.bits(GUEST_ALLOWED));
+        }
+        if (topStop != null && top != resource) {
+          orderDirectly(fencing, topStop, Ordering.bits(GUEST_ALLOWED));
+        }
+      }
+    }
+    for (Action demote : actions.table.of(resource, Task.DEMOTE, 0)) {
+      boolean lost = !actions.conditions.clean(node) || resource.status().failed();
+      if (demote.node != node || !lost) {
+        continue;
+      }
+      demote.pseudo = true;
+      demote.runnable = true;
+      if (direct) {
+        orderDirectly(fencing, demote, Ordering.bits(GUEST_ALLOWED));
+      }
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.systole.scheduler.actions;
+
+import io.systole.kernel.Task;
+import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.state.Resource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An ordering between two actions. Each end may also be all actions of a resource for one task.
+ *
+ * @param flags the relations as a set of bits, see {@link #bits}
+ */
+public record Ordering(End first, End then, int flags) {
+
+  /** One end of an ordering: either an action, or a resource and the name of its operation. */
+  public record End(
+      @Nullable Resource resource, String operation, long interval, @Nullable Action action) {
+
+    /** All of a resource's actions for a task that does not recur. */
+    public static End of(Resource resource, Task task) {
+      return of(resource, task.word(), 0);
+    }
+
+    public static End of(Resource resource, String operation, long interval) {
+      return new End(resource, operation, interval, null);
+    }
+
+    public static End of(Action action) {
+      return new End(action.resource, action.operation(), action.interval, action);
+    }
+
+    /** Exactly this action, without regard to the other actions of its resource. */
+    public static End only(Action action) {
+      return new End(null, action.operation(), action.interval, action);
+    }
+
+    public Task task() {
+      return Task.of(operation);
+    }
+  }
+
+  /** The same ordering with one relation less. */
+  public Ordering without(Relation relation) {
+    return new Ordering(first, then, flags & ~relation.bit());
+  }
+
+  /** Packs relations into bits. */
+  public static int bits(Relation... relations) {
+    int bits = 0;
+    for (Relation relation : relations) {
+      bits |= relation.bit();
+    }
+    return bits;
+  }
+
+  public static int bits(Iterable<Relation> relations) {
+    int bits = 0;
+    for (Relation relation : relations) {
+      bits |= relation.bit();
+    }
+    return bits;
+  }
+
+  public static boolean has(int bits, Relation relation) {
+    return (bits & relation.bit()) != 0;
+  }
+}

@@ -1,0 +1,192 @@
+package io.systole.scheduler.actions;
+
+import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
+import static io.systole.scheduler.preferences.Relation.GUEST_ALLOWED;
+import static io.systole.scheduler.preferences.Relation.ORDERED;
+import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST;
+import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
+
+import io.systole.kernel.Task;
+import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.state.FenceCause;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import java.util.List;
+
+/**
+ * Orders the actions on a remote or guest node so that they run while its connection is up. The
+ * node must be fenced if a resource there can be neither stopped nor monitored.
+ */
+final class RemoteOrderings {
+
+  private final ActionsBuilder actions;
+
+  RemoteOrderings(ActionsBuilder actions) {
+    this.actions = actions;
+  }
+
+  void add() {
+    if (actions.cluster.nodes().stream().allMatch(Node::isMember)) {
+      return;
+    }
+    for (Action action : List.copyOf(actions.table.all())) {
+      Resource resource = action.resource;
+      if (resource == null) {
+        continue;
+      }
+      if (resource.isConnection() && action.is(Task.CLEAR_FAIL_COUNT)) {
+        actions.order(Ordering.End.only(action), Ordering.End.of(resource, Task.START), ORDERED);
+        continue;
+      }
+      Node node = action.node;
+      Resource connection = node == null ? null : node.connection();
+      if (node == null || connection == null) {
+        continue;
+      }
+      keepUntilReached(action, node, connection);
+      Resource container = connection.container();
+      if (container == null) {
+        addRemote(action, node, connection);
+      } else {
+        addGuest(action, connection, container);
+      }
+    }
+  }
+
+  /**
+   * A resource that moves to the node keeps running at its old location until the node is
+   * reachable.
+   */
+  private void keepUntilReached(Action start, Node node, Resource connection) {
+    Resource resource = start.resource;
+    // The end of the present connection may wait for this stop, which frees a node's capacity.
+    boolean reached =
+        actions.cluster.isForLivePlan()
+            && !actions.cluster.options().placementStrategy().equals("default")
+            && node.online()
+            && !node.unclean();
+    if (!start.is(Task.START) || resource == null || reached) {
+      return;
+    }
+    for (Action stop : actions.table.of(resource, Task.STOP, 0)) {
+      if (stop.node != node) {
+        actions.order(Ordering.End.of(connection, Task.START), Ordering.End.of(stop), ORDERED);
+      }
+    }
+  }
+
+  private void after(Resource started, Action action, Relation... further) {
+    int flags = Ordering.bits(GUEST_ALLOWED, UNRUNNABLE_FIRST_BLOCKS) | Ordering.bits(further);
+    actions.orderings.add(
+        new Ordering(Ordering.End.of(started, Task.START), Ordering.End.of(action), flags));
+  }
+
+  private void before(Action action, Resource connection, Relation... further) {
+    int flags = Ordering.bits(GUEST_ALLOWED) | Ordering.bits(further);
+    actions.orderings.add(
+        new Ordering(Ordering.End.of(action), Ordering.End.of(connection, Task.STOP), flags));
+  }
+
+  // Guest nodes
+
+  private void addGuest(Action action, Resource connection, Resource container) {
+    switch (action.task) {
+      case START, PROMOTE -> afterGuest(action, connection, container);
+      case STOP, DEMOTE, MIGRATE_TO -> {
+        // A container that failed takes with it what ran there.
+        if (!container.status().failed()) {
+          before(action, connection);
+        }
+      }
+      case CANCEL -> {
+        // The end of the connection also ends this operation, so it needs no ordering.
+      }
+      default -> afterConnection(action, connection);
+    }
+  }
+
+  /**
+   * The resources of a guest end with its container. If both block, the last link gives the reason:
+   * an unassigned connection is the cause, an assigned one only passes on its container's reason.
+   */
+  private void afterGuest(Action action, Resource connection, Resource container) {
+    boolean placed = actions.assignment.node(connection) != null;
+    if (placed) {
+      after(connection, action);
+    }
+    after(container, action, FIRST_IMPLIES_THEN);
+    if (!placed) {
+      after(connection, action);
+    }
+  }
+
+  private void afterConnection(Action action, Resource connection) {
+    if (action.interval > 0 && !isCancelled(action)) {
+      // Recurring monitors restart with the connection.
+      after(connection, action, FIRST_IMPLIES_THEN);
+    } else {
+      after(connection, action);
+    }
+  }
+
+  private boolean isCancelled(Action action) {
+    Resource resource = action.resource;
+    String task = TaskActions.cancellationOf(action.key());
+    return resource != null
+        && actions.table.of(resource, task, action.interval).stream()
+            .anyMatch(cancel -> cancel.node == action.node);
+  }
+
+  // Remote nodes
+
+  private void addRemote(Action action, Node node, Resource connection) {
+    RemoteReach reach = RemoteReach.of(actions, node, connection);
+    switch (action.task) {
+      case START, PROMOTE, MIGRATE_FROM -> {
+        if (reach == RemoteReach.BROKEN) {
+          // The resources that ran there may need recovery first.
+          after(connection, action, FIRST_IMPLIES_THEN);
+        } else {
+          after(connection, action);
+        }
+      }
+      case STOP, MIGRATE_TO -> addLeaving(action, node, connection, reach);
+      case DEMOTE -> {
+        if (reach == RemoteReach.MOVING || reach == RemoteReach.UNSURE) {
+          after(connection, action);
+        }
+      }
+      default -> addOther(action, node, connection, reach);
+    }
+  }
+
+  private void addLeaving(Action stop, Node node, Resource connection, RemoteReach reach) {
+    switch (reach) {
+      case REACHED -> before(stop, connection, THEN_IMPLIES_FIRST);
+      case BROKEN ->
+          actions.conditions = actions.conditions.lost(node, FenceCause.UNREACHABLE_WITH_RESOURCES);
+      case MOVING, UNSURE, CLOSED -> {
+        if (actions.nextRole(connection) == Role.STOPPED) {
+          before(stop, connection, THEN_IMPLIES_FIRST);
+        } else {
+          after(connection, stop);
+        }
+      }
+    }
+  }
+
+  private void addOther(Action action, Node node, Resource connection, RemoteReach reach) {
+    boolean probe = action.is(Task.MONITOR) && action.interval == 0;
+    if (probe && reach == RemoteReach.BROKEN) {
+      actions.conditions = actions.conditions.lost(node, FenceCause.UNREACHABLE_AND_UNKNOWN);
+    }
+    boolean closing = reach == RemoteReach.CLOSED && !connection.status().running().isEmpty();
+    if (action.interval == 0 && closing) {
+      // Before the connection closes, it must be known that nothing still runs on the node.
+      before(action, connection, UNRUNNABLE_FIRST_BLOCKS);
+    } else {
+      afterConnection(action, connection);
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package io.systole.scheduler.preferences;
+
+import com.google.common.collect.ImmutableSet;
+import io.systole.kernel.Task;
+import io.systole.scheduler.state.Resource;
+import org.jspecify.annotations.Nullable;
+
+/** An ordering of two actions, with the relations by which each action affects the other. */
+public record OrderingConstraint(String id, End first, End then, ImmutableSet<Relation> relations) {
+
+  /**
+   * One end of an ordering: a task of a resource, or a named point in time.
+   *
+   * @param resource the resource; null for a point in time
+   * @param needed for a point in time: how many of the preceding actions must be runnable
+   */
+  public record End(@Nullable Resource resource, String operation, int needed) {
+
+    public static End of(Resource resource, String operation) {
+      return new End(resource, operation, 0);
+    }
+
+    public static End point(String name, int needed) {
+      return new End(null, name, needed);
+    }
+
+    public Task task() {
+      return Task.of(operation);
+    }
+  }
+}

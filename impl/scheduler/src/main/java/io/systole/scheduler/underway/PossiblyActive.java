@@ -1,0 +1,47 @@
+package io.systole.scheduler.underway;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.history.Intent;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
+import java.util.List;
+
+/**
+ * A resource that may be active on nodes whose histories do not show that. It has to be stopped
+ * there before it becomes active anywhere.
+ *
+ * @param entries the operations whose effect is not known, and the demotions and stops that were
+ *     ordered since
+ */
+public record PossiblyActive(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries) {
+  public Intent.Call call() {
+    return entries.getFirst().call();
+  }
+
+  boolean mayBePromoted(UnderWay underWay) {
+    return entries.stream()
+            .anyMatch(one -> one.call().is(Task.PROMOTE) || one.call().is(Task.DEMOTE))
+        && entries.stream()
+            .noneMatch(one -> one.call().is(Task.DEMOTE) && !underWay.hasUnknownOutcome(one));
+  }
+
+  /** The nodes that are not down, and where no stop has a result or is sure to get one. */
+  public List<NodeName> openNodes(UnderWay underWay) {
+    return nodes.stream()
+        .filter(node -> !underWay.isDown(node) && !isCleared(underWay, node))
+        .filter(node ->
+            entries.stream()
+                .noneMatch(one ->
+                    one.call().is(Task.STOP)
+                        && one.call().node().equals(node)
+                        && !underWay.hasUnknownOutcome(one)))
+        .toList();
+  }
+
+  /** Whether the claim that each operation leaves has ended, as by a fencing of the node. */
+  private boolean isCleared(UnderWay underWay, NodeName node) {
+    return underWay.hasClaims()
+        && entries.stream().noneMatch(Intent::isOpen)
+        && !underWay.isClaimed(call().resource(), node.value());
+  }
+}
