@@ -61,8 +61,7 @@ public final class TransitionBinding
   }
 
   private static Tla action(GraphAction action) {
-    boolean migrates =
-        action.operation().equals("migrate_to") || action.operation().equals("migrate_from");
+    boolean migrates = action.task().migrates();
     return Tla.record(
         "atOnce", Tla.of(action.kind() == ActionKind.PSEUDO || action.noWait()),
         "migrates", Tla.of(migrates),

@@ -1,6 +1,7 @@
 package io.systole.conformance.run;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.kernel.Task;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,8 +14,9 @@ import java.util.Set;
  */
 final class ConfirmedOperations implements Check {
   private static final int PROMISE = 1;
-  private static final ImmutableSet<String> DECISIVE =
-      ImmutableSet.of("start", "stop", "promote", "demote", "migrate_to", "migrate_from");
+  private static final ImmutableSet<Task> DECISIVE =
+      ImmutableSet.of(
+          Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM);
 
   private final Findings findings;
 
@@ -56,7 +58,7 @@ final class ConfirmedOperations implements Check {
     Value key = entry.at("order", "key");
     if (Orders.hasEndedWell(entry)) {
       succeeded.add(key);
-    } else if (DECISIVE.contains(entry.at("order", "operation", "name").text())) {
+    } else if (DECISIVE.contains(Task.of(entry.at("order", "operation", "name").text()))) {
       failed.put(key, line.place());
     }
   }

@@ -3,6 +3,7 @@ package io.systole.conformance.run;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Longs;
+import io.systole.kernel.Task;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -14,9 +15,9 @@ import java.util.Optional;
  * @param needsFencing false for a remote node's connection, which moves without a fencing
  */
 record Holding(Place place, String node, Role role, long limit, boolean needsFencing) {
-  private static final ImmutableSet<String> STARTS = ImmutableSet.of("start", "migrate_from");
-  private static final ImmutableSet<String> RELEASES =
-      ImmutableSet.of("stop", "migrate_to", "delete");
+  private static final ImmutableSet<Task> STARTS = ImmutableSet.of(Task.START, Task.MIGRATE_FROM);
+  private static final ImmutableSet<Task> RELEASES =
+      ImmutableSet.of(Task.STOP, Task.MIGRATE_TO, Task.DELETE);
 
   /**
    * A promoted instance has both roles.
@@ -36,19 +37,19 @@ record Holding(Place place, String node, Role role, long limit, boolean needsFen
 
     /** Whether a DC may learn from this order that the role has ended. */
     boolean mayEndBy(Value order) {
-      String operation = order.at("operation", "name").text();
+      Task operation = Task.of(order.at("operation", "name").text());
       return order.at("resource").is(resource)
           && (RELEASES.contains(operation)
               || Orders.isProbe(order)
-              || (promoted && operation.equals("demote")));
+              || (promoted && operation == Task.DEMOTE));
     }
   }
 
   /** Empty unless the order starts a resource that may run once, or promotes an instance. */
   static Optional<Holding> begunBy(Line line, Value order) {
-    String operation = order.at("operation", "name").text();
+    Task operation = Task.of(order.at("operation", "name").text());
     Value parameters = order.at("parameters");
-    boolean promotes = operation.equals("promote");
+    boolean promotes = operation == Task.PROMOTE;
     boolean starts = STARTS.contains(operation) && mayRunOnce(order);
     if (!promotes && !starts) {
       return Optional.empty();

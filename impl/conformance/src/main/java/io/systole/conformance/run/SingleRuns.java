@@ -1,6 +1,7 @@
 package io.systole.conformance.run;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.kernel.Task;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,8 +19,8 @@ import java.util.Map;
 final class SingleRuns implements Check {
   private static final int PROMISE = 1;
   private static final long BEFORE_THE_EPOCH = -1;
-  private static final ImmutableSet<String> STARTS = ImmutableSet.of("start", "migrate_from");
-  private static final ImmutableSet<String> STOPS = ImmutableSet.of("stop", "migrate_to");
+  private static final ImmutableSet<Task> STARTS = ImmutableSet.of(Task.START, Task.MIGRATE_FROM);
+  private static final ImmutableSet<Task> STOPS = ImmutableSet.of(Task.STOP, Task.MIGRATE_TO);
 
   private final Findings findings;
   private final Map<Line.Life, Map<String, Holding>> held = new HashMap<>();
@@ -74,7 +75,7 @@ final class SingleRuns implements Check {
             : noted(new Holding(old.start, old.node, resource, epoch, BEFORE_THE_EPOCH)));
     long previous = order.at("key", "transition").number() - 1;
     resources.values().forEach(holding -> holding.last = Math.max(holding.last, previous));
-    String operation = order.at("operation", "name").text();
+    Task operation = Task.of(order.at("operation", "name").text());
     if (STOPS.contains(operation)) {
       resources.remove(order.at("resource").text());
     } else if (STARTS.contains(operation) && mayRunOnce(order)) {
@@ -90,7 +91,7 @@ final class SingleRuns implements Check {
   private void result(Line line, Value entry, Map<String, Holding> resources) {
     Value key = entry.at("order", "key");
     String resource = entry.at("order", "resource").text();
-    String operation = entry.at("order", "operation", "name").text();
+    Task operation = Task.of(entry.at("order", "operation", "name").text());
     Value epoch = epochsOfStarts.get(key);
     if (STOPS.contains(operation) || !Orders.hasEndedWell(entry)) {
       resources.remove(resource);

@@ -3,6 +3,7 @@ package io.systole.protocol.attributes;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OmittedIfEmpty;
 import io.systole.kernel.View;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param sequence of the last change that this process sent
  * @param sweep of this view, until all members have confirmed it
  */
+@RecordBuilder
 public record AttributesState(
     NodeName self,
     long incarnation,
@@ -28,7 +30,8 @@ public record AttributesState(
     AttributeTable table,
     ImmutableSortedMap<Long, ChangeRequested> pending,
     long sequence,
-    @OmittedIfEmpty Optional<Sweeping> sweep) {
+    @OmittedIfEmpty Optional<Sweeping> sweep)
+    implements AttributesStateBuilder.With {
 
   /** More changes of one node at once are refused. */
   public static final int MAX_PENDING = 8192;
@@ -99,22 +102,10 @@ public record AttributesState(
   }
 
   AttributesState with(Gathering newGathering) {
-    return new AttributesState(self, incarnation, newGathering, table, pending, sequence, sweep);
+    return withGathering(newGathering);
   }
 
   AttributesState with(AttributeTable newTable) {
-    return new AttributesState(self, incarnation, gathering, newTable, pending, sequence, sweep);
-  }
-
-  AttributesState withPending(ImmutableSortedMap<Long, ChangeRequested> newPending) {
-    return new AttributesState(self, incarnation, gathering, table, newPending, sequence, sweep);
-  }
-
-  AttributesState withSequence(long newSequence) {
-    return new AttributesState(self, incarnation, gathering, table, pending, newSequence, sweep);
-  }
-
-  AttributesState withSweep(Optional<Sweeping> newSweep) {
-    return new AttributesState(self, incarnation, gathering, table, pending, sequence, newSweep);
+    return withTable(newTable);
   }
 }

@@ -1,6 +1,7 @@
 package io.systole.protocol.cib;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
 import io.systole.cib.lineage.LinePosition;
@@ -25,6 +26,7 @@ import java.util.Optional;
  * @param order the round that this node's controller awaits the end of
  * @param keepers the replicas that count in the present round, if its DC has named them
  */
+@RecordBuilder
 public record CibState(
     NodeName self,
     Copy copy,
@@ -34,7 +36,8 @@ public record CibState(
     ImmutableSortedMap<NodeName, CibVersion> reports,
     ImmutableSortedMap<Long, Proposal> proposals,
     Optional<Epoch> order,
-    @OmittedIfEmpty Optional<Keepers> keepers) {
+    @OmittedIfEmpty Optional<Keepers> keepers)
+    implements CibStateBuilder.With {
 
   /** Most changes of one node that await their end. */
   public static final int MAX_PROPOSALS = 1024;
@@ -185,34 +188,6 @@ public record CibState(
   /** Whether the present round waits for this replica to store its promise. */
   public boolean owesPromise() {
     return mode instanceof Mode.Collecting collecting && !collecting.said();
-  }
-
-  CibState withCopy(Copy newCopy) {
-    return new CibState(self, newCopy, view, mode, storage, reports, proposals, order, keepers);
-  }
-
-  CibState withMode(Mode newMode) {
-    return new CibState(self, copy, view, newMode, storage, reports, proposals, order, keepers);
-  }
-
-  CibState withStorage(Storage newStorage) {
-    return new CibState(self, copy, view, mode, newStorage, reports, proposals, order, keepers);
-  }
-
-  CibState withReports(ImmutableSortedMap<NodeName, CibVersion> newReports) {
-    return new CibState(self, copy, view, mode, storage, newReports, proposals, order, keepers);
-  }
-
-  CibState withProposals(ImmutableSortedMap<Long, Proposal> newProposals) {
-    return new CibState(self, copy, view, mode, storage, reports, newProposals, order, keepers);
-  }
-
-  CibState withOrder(Optional<Epoch> newOrder) {
-    return new CibState(self, copy, view, mode, storage, reports, proposals, newOrder, keepers);
-  }
-
-  CibState withKeepers(Optional<Keepers> newKeepers) {
-    return new CibState(self, copy, view, mode, storage, reports, proposals, order, newKeepers);
   }
 
   CibState inView(Optional<View> newView) {

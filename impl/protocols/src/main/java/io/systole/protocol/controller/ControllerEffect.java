@@ -49,7 +49,7 @@ public sealed interface ControllerEffect {
    *
    * @param replicas the view of the CIB managers for which the source was chosen; in another one
    *     the choice may be wrong, and the request is to fail
-   * @param decision whether it is for the whole cluster, so that the CIB's term becomes this epoch
+   * @param decision whether this epoch becomes the term of the CIB
    */
   record SynchroniseCib(Epoch epoch, NodeName source, ViewId replicas, TermDecision decision)
       implements ControllerEffect {

@@ -3,6 +3,7 @@ package io.systole.protocol.controller;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.protocol.controller.ControllerMessage.OperationOrdered;
 import io.systole.protocol.election.ElectionEvent;
 import io.systole.protocol.election.Vote;
@@ -53,7 +54,7 @@ final class MessageRoutes {
                 ended.key(),
                 intent.isPresent(),
                 ended.key().expects(ended.rc()),
-                intent.filter(one -> one.call().is("notify")).isPresent()));
+                intent.filter(one -> one.call().is(Task.NOTIFY)).isPresent()));
       }
       case ControllerMessage.ShutdownOrdered(Epoch epoch, NodeName node) ->
           to.orders.send(new OrdersEvent.ShutdownOrdered(sender, epoch, node, facts.authority()));

@@ -3,6 +3,7 @@ package io.systole.protocol.executor;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.SortedCollections;
+import io.systole.kernel.Task;
 import java.util.Optional;
 
 /**
@@ -66,7 +67,7 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
     boolean active =
         order.operation().isProbe()
             ? outcome.findsActive()
-            : !isFailure() && !order.operation().name().equals("migrate_to");
+            : !isFailure() && order.operation().task() != Task.MIGRATE_TO;
     return active
         ? Optional.of(showsPromoted() ? State.PROMOTED : State.STARTED)
         : Optional.empty();
@@ -77,7 +78,7 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
   }
 
   boolean showsPromoted() {
-    return order.operation().name().equals("promote")
+    return order.operation().task() == Task.PROMOTE
         || outcome.rcCode() == OcfResult.PROMOTED
         || outcome.rcCode() == OcfResult.DEGRADED_PROMOTED;
   }

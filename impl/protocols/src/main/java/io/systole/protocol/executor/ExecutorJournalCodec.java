@@ -12,6 +12,7 @@ import io.systole.kernel.AgentName;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
+import io.systole.kernel.Task;
 import io.systole.protocol.executor.ExecutorEffect.RememberEpoch;
 import io.systole.protocol.executor.ExecutorEffect.RememberOrder;
 import io.systole.protocol.executor.ExecutorEffect.RememberReceived;
@@ -229,7 +230,7 @@ public final class ExecutorJournalCodec {
     LocalClaim claim = LocalClaim.STARTED;
     if (resource.history().last().isPresent()) {
       Entry last = resource.history().last().get();
-      boolean demotion = last.order().operation().name().equals("demote");
+      boolean demotion = last.order().operation().task() == Task.DEMOTE;
       claim = (demotion ? LocalClaim.PROMOTED : claim).during(last.order()).after(last);
     }
     return resource.running().map(Call::order).map(claim::during).orElse(claim);

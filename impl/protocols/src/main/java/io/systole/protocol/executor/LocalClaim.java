@@ -37,9 +37,9 @@ public enum LocalClaim {
     if (entry.showsStopped() || order.agent().isFenceDevice() || order.agent().isConnection()) {
       return NONE;
     }
-    return switch (order.operation().name()) {
-      case "monitor" -> afterMonitor(entry);
-      case "demote" -> isSuccess(entry.outcome()) ? Comparators.min(this, STARTED) : this;
+    return switch (order.operation().task()) {
+      case MONITOR -> afterMonitor(entry);
+      case DEMOTE -> isSuccess(entry.outcome()) ? Comparators.min(this, STARTED) : this;
       default -> this;
     };
   }

@@ -3,10 +3,12 @@ package io.systole.protocol.executor;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.SortedCollections;
+import io.systole.kernel.Task;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
  *     agent and parameters, whatever the configuration has by then: only they name the address or
  *     mount that is up.
  */
+@RecordBuilder
 public record ManagedResource(
     String id,
     AgentName agent,
@@ -31,7 +34,8 @@ public record ManagedResource(
     ImmutableSortedMap<OperationKey, Recurrence> recurring,
     History history,
     Optional<OperationOrder> started,
-    LocalClaim claim) {
+    LocalClaim claim)
+    implements ManagedResourceBuilder.With {
 
   static ManagedResource unknown(String id, AgentName agent) {
     return new ManagedResource(
@@ -82,7 +86,7 @@ public record ManagedResource(
                 && history.failure().filter(failed -> failed.callId() > last.callId()).isEmpty())
         .map(Entry::order)
         .filter(
-            order -> !order.operation().isStop() && !order.operation().name().equals("migrate_to"));
+            order -> !order.operation().isStop() && order.operation().task() != Task.MIGRATE_TO);
   }
 
   /** Whether there is nothing that anybody would miss. */
@@ -100,7 +104,7 @@ public record ManagedResource(
     return agent.isFenceDevice()
         && history
             .last()
-            .filter(e -> e.order().operation().name().equals("start") && !e.isFailure())
+            .filter(e -> e.order().operation().task() == Task.START && !e.isFailure())
             .isPresent();
   }
 
@@ -122,7 +126,7 @@ public record ManagedResource(
   }
 
   private static boolean changes(Call call) {
-    return !call.operation().name().equals("monitor") && !call.operation().isNotification();
+    return call.operation().task() != Task.MONITOR && !call.operation().isNotification();
   }
 
   /** Returns the order whose agent and parameters identify the resource that the node holds. */
@@ -143,13 +147,11 @@ public record ManagedResource(
   }
 
   ManagedResource with(AgentName newAgent) {
-    return new ManagedResource(
-        id, newAgent, waiting, running, unwanted, recurring, history, started, claim);
+    return withAgent(newAgent);
   }
 
   ManagedResource with(LocalClaim newClaim) {
-    return new ManagedResource(
-        id, agent, waiting, running, unwanted, recurring, history, started, newClaim);
+    return withClaim(newClaim);
   }
 
   /**
@@ -165,32 +167,20 @@ public record ManagedResource(
 
   /** This call runs, and nobody wants its result. */
   ManagedResource awaiting(Call call) {
-    return new ManagedResource(
-        id, agent, waiting, Optional.of(call), true, recurring, history, started, claim);
+    return withRunning(Optional.of(call)).withUnwanted(true);
   }
 
   /** This call takes the place of the running one. */
   ManagedResource running(Call call) {
-    return new ManagedResource(
-        id, agent, waiting, Optional.of(call), false, recurring, history, started, claim);
+    return withRunning(Optional.of(call)).withUnwanted(false);
   }
 
   ManagedResource with(History newHistory) {
-    return new ManagedResource(
-        id, agent, waiting, running, unwanted, recurring, newHistory, started, claim);
+    return withHistory(newHistory);
   }
 
   ManagedResource withWaiting(Iterable<Call> calls) {
-    return new ManagedResource(
-        id,
-        agent,
-        ImmutableList.copyOf(calls),
-        running,
-        unwanted,
-        recurring,
-        history,
-        started,
-        claim);
+    return withWaiting(ImmutableList.copyOf(calls));
   }
 
   ManagedResource queue(Call call) {
@@ -233,18 +223,21 @@ public record ManagedResource(
           .map(entry::asStartedBy)
           .orElse(entry);
     }
-    String name = entry.order().operation().name();
-    if (history.failure().isPresent() && (name.equals("demote") || name.equals("migrate_to"))) {
+    Task task = entry.order().operation().task();
+    if (history.failure().isPresent() && (task == Task.DEMOTE || task == Task.MIGRATE_TO)) {
       return history
           .last()
           .filter(last -> !last.isFailure())
           .filter(last ->
-              name.equals("demote") ? last.showsPromoted() : last.order().operation().isStart())
+              task == Task.DEMOTE ? last.showsPromoted() : last.order().operation().isStart())
           .map(entry::after)
           .orElse(entry);
     }
     return entry.order().operation().isReload() && !entry.isFailure()
-        ? entry.as(history.last().filter(Entry::showsPromoted).isPresent() ? "promote" : "start")
+        ? entry.as(
+            history.last().filter(Entry::showsPromoted).isPresent()
+                ? Task.PROMOTE.word()
+                : Task.START.word())
         : entry;
   }
 
@@ -311,20 +304,13 @@ public record ManagedResource(
         .orElse(cleaned);
   }
 
-  ManagedResource withStarted(Optional<OperationOrder> newStarted) {
-    return new ManagedResource(
-        id, agent, waiting, running, unwanted, recurring, history, newStarted, claim);
-  }
-
   ManagedResource idle() {
-    return new ManagedResource(
-        id, agent, waiting, Optional.empty(), false, recurring, history, started, claim);
+    return withRunning(Optional.empty()).withUnwanted(false);
   }
 
   /** The running call's result is of no interest any more. */
   ManagedResource disown() {
-    return new ManagedResource(
-        id, agent, waiting, running, true, recurring, history, started, claim);
+    return withUnwanted(true);
   }
 
   ManagedResource recur(Recurrence recurrence) {
@@ -336,11 +322,6 @@ public record ManagedResource(
   ManagedResource cease(OperationKey operation) {
     return withWaiting(only(call -> !call.operation().equals(operation)))
         .withRecurring(SortedCollections.without(recurring, operation));
-  }
-
-  private ManagedResource withRecurring(ImmutableSortedMap<OperationKey, Recurrence> newRecurring) {
-    return new ManagedResource(
-        id, agent, waiting, running, unwanted, newRecurring, history, started, claim);
   }
 
   private ImmutableList<Call> only(Predicate<Call> wanted) {

@@ -1,5 +1,6 @@
 package io.systole.protocol.executor;
 
+import io.systole.kernel.Task;
 import java.util.Comparator;
 
 /**
@@ -24,13 +25,17 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
     return new OperationKey(name, 0);
   }
 
+  public Task task() {
+    return Task.of(name);
+  }
+
   public boolean isRecurring() {
     return intervalMillis > 0;
   }
 
   /** Whether a resource is to be stopped by it. */
   public boolean isStop() {
-    return name.equals("stop") && !isRecurring();
+    return task() == Task.STOP && !isRecurring();
   }
 
   /**
@@ -39,41 +44,41 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
    */
   public boolean endsRecurring(boolean ofConnection) {
     return !isRecurring()
-        && switch (name) {
-          case "stop", "promote", "demote" -> true;
-          case "migrate_to" -> !ofConnection;
+        && switch (task()) {
+          case STOP, PROMOTE, DEMOTE -> true;
+          case MIGRATE_TO -> !ofConnection;
           default -> false;
         };
   }
 
   /** Whether the resource runs with the parameters of this operation from now on. */
   public boolean isStart() {
-    return name.equals("start") || name.equals("migrate_from");
+    return task() == Task.START || task() == Task.MIGRATE_FROM;
   }
 
   /** Whether it gives new parameters to a resource that goes on running. */
   public boolean isReload() {
-    return name.equals("reload") || name.equals("reload-agent");
+    return task().reloads();
   }
 
   /** Whether it looks at the resource before anything is known of it. */
   public boolean isProbe() {
-    return name.equals("monitor") && !isRecurring();
+    return task() == Task.MONITOR && !isRecurring();
   }
 
   /** Whether it is a probe or a recurring monitor. */
   boolean isMonitor() {
-    return name.equals("monitor");
+    return task() == Task.MONITOR;
   }
 
   /** Whether it is a notification, of which no history is kept. */
   public boolean isNotification() {
-    return name.equals("notify");
+    return task() == Task.NOTIFY;
   }
 
   /** Whether a run that was cut short can be begun again: it changes nothing, or ends in a stop. */
   public boolean canBeRepeated() {
-    return isRecurring() || name.equals("monitor") || name.equals("stop");
+    return isRecurring() || task() == Task.MONITOR || task() == Task.STOP;
   }
 
   @Override

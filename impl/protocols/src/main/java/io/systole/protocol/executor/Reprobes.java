@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.protocol.executor.ExecutorEffect.Await;
 import io.systole.protocol.executor.ExecutorEffect.Kill;
 import io.systole.protocol.executor.ExecutorEffect.SetTimer;
@@ -76,7 +77,7 @@ final class Reprobes {
     ImmutableList<Call> monitors =
         resource.recurring().values().stream()
             .map(Recurrence::call)
-            .filter(call -> call.operation().name().equals("monitor"))
+            .filter(call -> call.operation().task() == Task.MONITOR)
             .collect(ImmutableList.toImmutableList());
     if (news && monitors.isEmpty()) {
       draft.put(resource.ended(found));
@@ -122,7 +123,7 @@ final class Reprobes {
             KEY,
             last.resource(),
             last.agent(),
-            OperationKey.once("monitor"),
+            OperationKey.once(Task.MONITOR.word()),
             ImmutableSortedMap.copyOf(parameters));
     return started.map(probe::asStartedBy).orElse(probe);
   }

@@ -2,6 +2,7 @@ package io.systole.protocol.executor;
 
 import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.protocol.executor.ExecutorEffect.Run;
 import io.systole.protocol.executor.ExecutorEffect.SetTimer;
 import io.systole.protocol.executor.ExecutorEffect.TellTolerated;
@@ -53,7 +54,7 @@ final class Tolerance {
   private static boolean mayPass(Entry result) {
     Outcome outcome = result.outcome();
     OperationOrder order = result.order();
-    String task = order.operation().name();
+    Task task = order.operation().task();
     if (outcome.opStatus() != Outcome.DONE) {
       return outcome.opStatus() == OperationRecord.TIMEOUT
           || (outcome.opStatus() == Outcome.ERROR
@@ -62,15 +63,15 @@ final class Tolerance {
     }
     int rc = OcfResult.withoutDegradation(outcome.rcCode());
     if (rc == OcfResult.NOT_RUNNING) {
-      return task.equals("start") || task.equals("stop");
+      return task == Task.START || task == Task.STOP;
     }
     if (rc == OcfResult.PROMOTED) {
-      return task.equals("demote") || task.equals("stop");
+      return task.takesDown();
     }
     if (rc == OcfResult.PROMOTED_FAILED) {
-      return task.equals("monitor")
+      return task == Task.MONITOR
           ? order.key().targetRc() == OcfResult.PROMOTED
-          : !task.equals("start");
+          : task != Task.START;
     }
     return rc == OcfResult.ERROR || rc > OcfResult.PROMOTED_FAILED;
   }

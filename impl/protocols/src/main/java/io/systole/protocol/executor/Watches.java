@@ -1,6 +1,7 @@
 package io.systole.protocol.executor;
 
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.Task;
 import java.util.Comparator;
 import java.util.Optional;
 import org.pcollections.TreePMap;
@@ -46,7 +47,7 @@ public record Watches(ImmutableSortedSet<String> wanted, TreePMap<String, Hint> 
 
   private static boolean isContent(Recurrence recurrence) {
     OperationOrder order = recurrence.call().order();
-    return order.operation().name().equals("monitor")
+    return order.operation().task() == Task.MONITOR
         && recurrence
             .told()
             .filter(told -> told.findsActive() && !told.isFailureOf(order))

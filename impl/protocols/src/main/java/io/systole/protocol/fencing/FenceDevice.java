@@ -2,6 +2,7 @@ package io.systole.protocol.fencing;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.cib.options.FencingOption;
 import io.systole.cib.options.OptionValues;
 import io.systole.kernel.NodeName;
@@ -25,6 +26,7 @@ import java.util.Map;
  *     still be writing.
  * @param unfencing whether it lets nodes in that have joined
  */
+@RecordBuilder
 public record FenceDevice(
     String id,
     String agent,
@@ -36,7 +38,8 @@ public record FenceDevice(
     int actionLimit,
     boolean verified,
     boolean restores,
-    Unfencing unfencing) {
+    Unfencing unfencing)
+    implements FenceDeviceBuilder.With {
 
   /** The terms that apply unless the configuration sets others. */
   public static final ActionTerms DEFAULT_TERMS =
@@ -93,18 +96,7 @@ public record FenceDevice(
 
   /** This device, running on this node or not. */
   public FenceDevice verified(boolean newVerified) {
-    return new FenceDevice(
-        id,
-        agent,
-        parameters,
-        hosts,
-        actions,
-        delay,
-        priority,
-        actionLimit,
-        newVerified,
-        restores,
-        unfencing);
+    return withVerified(newVerified);
   }
 
   /** This device able to do these actions alone. */
@@ -116,34 +108,12 @@ public record FenceDevice(
         left.put(entry);
       }
     }
-    return new FenceDevice(
-        id,
-        agent,
-        parameters,
-        hosts,
-        left.buildOrThrow(),
-        delay,
-        priority,
-        actionLimit,
-        verified,
-        restores,
-        unfencing);
+    return withActions(left.buildOrThrow());
   }
 
   /** This device as one that cuts storage or network, and not power. */
   public FenceDevice notRestoring() {
-    return new FenceDevice(
-        id,
-        agent,
-        parameters,
-        hosts,
-        actions,
-        delay,
-        priority,
-        actionLimit,
-        verified,
-        false,
-        unfencing);
+    return withRestores(false);
   }
 
   /** Whether it can do {@code action}. A device that cannot reboot a node turns it off. */

@@ -1,6 +1,7 @@
 package io.systole.protocol.fencing;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param leading for each aim the pending operation whose query came first in this view
  * @param history all operations that are known, also the pending ones
  */
+@RecordBuilder
 public record FencingState(
     NodeName self,
     long incarnation,
@@ -31,7 +33,8 @@ public record FencingState(
     ImmutableSortedMap<CallId, DeviceCall> calls,
     ImmutableSortedMap<OperationId, PendingDeviceQuery> inquiries,
     ImmutableSortedMap<Aim, OperationId> leading,
-    FencingHistory history) {
+    FencingHistory history)
+    implements FencingStateBuilder.With {
 
   /** More requests at once are refused. */
   public static final int MAX_ROUNDS = 64;
@@ -99,7 +102,7 @@ public record FencingState(
   }
 
   FencingState with(Surroundings newSurroundings) {
-    return withKnowledge(newSurroundings, configuration, counter, history);
+    return withSurroundings(newSurroundings);
   }
 
   FencingState withView(View view) {
@@ -119,76 +122,28 @@ public record FencingState(
   }
 
   FencingState with(FencingConfiguration newConfiguration) {
-    return withKnowledge(surroundings, newConfiguration, counter, history);
+    return withConfiguration(newConfiguration);
   }
 
   FencingState with(Round round) {
-    return withWork(SortedCollections.with(rounds, round.id(), round), calls, inquiries, leading);
+    return withRounds(SortedCollections.with(rounds, round.id(), round));
   }
 
   FencingState withoutRound(OperationId id) {
-    return withWork(SortedCollections.without(rounds, id), calls, inquiries, leading);
+    return withRounds(SortedCollections.without(rounds, id));
   }
 
   FencingState with(DeviceCall call) {
-    return withWork(rounds, SortedCollections.with(calls, call.id(), call), inquiries, leading);
+    return withCalls(SortedCollections.with(calls, call.id(), call));
   }
 
   FencingState withoutCall(CallId id) {
-    return withWork(rounds, SortedCollections.without(calls, id), inquiries, leading);
-  }
-
-  FencingState withInquiries(ImmutableSortedMap<OperationId, PendingDeviceQuery> newInquiries) {
-    return withWork(rounds, calls, newInquiries, leading);
-  }
-
-  FencingState withLeading(ImmutableSortedMap<Aim, OperationId> newLeading) {
-    return withWork(rounds, calls, inquiries, newLeading);
+    return withCalls(SortedCollections.without(calls, id));
   }
 
   /** This state with a history, and aware of the counters in it. */
   FencingState with(FencingHistory newHistory) {
     long seen = newHistory.records().isEmpty() ? 0 : newHistory.records().lastKey().counter();
-    return withKnowledge(surroundings, configuration, Math.max(counter, seen), newHistory);
-  }
-
-  FencingState withCounter(long newCounter) {
-    return withKnowledge(surroundings, configuration, newCounter, history);
-  }
-
-  private FencingState withKnowledge(
-      Surroundings surroundings,
-      FencingConfiguration configuration,
-      long counter,
-      FencingHistory history) {
-    return new FencingState(
-        self,
-        incarnation,
-        surroundings,
-        configuration,
-        counter,
-        rounds,
-        calls,
-        inquiries,
-        leading,
-        history);
-  }
-
-  private FencingState withWork(
-      ImmutableSortedMap<OperationId, Round> rounds,
-      ImmutableSortedMap<CallId, DeviceCall> calls,
-      ImmutableSortedMap<OperationId, PendingDeviceQuery> inquiries,
-      ImmutableSortedMap<Aim, OperationId> leading) {
-    return new FencingState(
-        self,
-        incarnation,
-        surroundings,
-        configuration,
-        counter,
-        rounds,
-        calls,
-        inquiries,
-        leading,
-        history);
+    return withCounter(Math.max(counter, seen)).withHistory(newHistory);
   }
 }

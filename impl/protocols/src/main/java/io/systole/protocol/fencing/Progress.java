@@ -3,6 +3,7 @@ package io.systole.protocol.fencing;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.Optional;
  *     the first success
  * @param trouble what went wrong last, in words
  */
+@RecordBuilder
 public record Progress(
     ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers,
     ImmutableList<FencingLevel> levels,
@@ -26,7 +28,8 @@ public record Progress(
     ImmutableSortedSet<Attempt> tried,
     int calls,
     Optional<ImmutableSortedSet<OperationId>> covered,
-    String trouble) {
+    String trouble)
+    implements ProgressBuilder.With {
 
   /** Before the first order of the first of {@code levels}. */
   static Progress start(
@@ -81,20 +84,19 @@ public record Progress(
 
   /** One more order was given. */
   Progress called() {
-    return new Progress(offers, levels, steps, tried, calls + 1, covered, trouble);
+    return withCalls(calls + 1);
   }
 
   /** The present step is over. */
   Progress stepDone() {
-    return new Progress(
-        offers, levels, steps.subList(1, steps.size()), tried, calls, covered, trouble);
+    return withSteps(steps.subList(1, steps.size()));
   }
 
   /** A success that serves these operations as well. */
   Progress serving(ImmutableSortedSet<OperationId> served) {
     ImmutableSortedSet<OperationId> all =
         covered.map(c -> SortedCollections.only(c, served::contains)).orElse(served);
-    return new Progress(offers, levels, steps, tried, calls, Optional.of(all), trouble);
+    return withCovered(Optional.of(all));
   }
 
   /** The originator's own attempt was the first call, and has failed. */
@@ -104,13 +106,6 @@ public record Progress(
 
   /** An attempt came to nothing. */
   Progress failed(Attempt attempt, String reason) {
-    return new Progress(
-        offers,
-        levels,
-        steps,
-        SortedCollections.with(tried, attempt),
-        calls,
-        covered,
-        attempt + ": " + reason);
+    return withTried(SortedCollections.with(tried, attempt)).withTrouble(attempt + ": " + reason);
   }
 }

@@ -60,7 +60,7 @@ final class JoinMember {
 
   /** Spec: Join!CibTold. */
   Step<JoinState, JoinEffect> cibTold(JoinState state, HeldCib held) {
-    JoinState knowing = state.holding(Optional.of(held));
+    JoinState knowing = state.withHeld(Optional.of(held));
     boolean otherReplicas =
         state.held().filter(old -> !old.replicas().equals(held.replicas())).isPresent();
     return switch (state.phase()) {
@@ -79,7 +79,7 @@ final class JoinMember {
    */
   Step<JoinState, JoinEffect> cibLost(JoinState state) {
     return switch (state.phase()) {
-      case IDLE, OFFERED, REFUSED -> Step.to(state.holding(Optional.empty()));
+      case IDLE, OFFERED, REFUSED -> Step.to(state.withHeld(Optional.empty()));
       case REQUESTED, ACKNOWLEDGED, CONFIRMED -> Step.refuse(state, JoinRefusal.NOTHING_NEW);
     };
   }
@@ -87,7 +87,7 @@ final class JoinMember {
   private Step<JoinState, JoinEffect> request(
       JoinState state, Epoch epoch, HeldCib held, ImmutableList.Builder<JoinEffect> effects) {
     effects.add(new JoinEffect.Say(new JoinMessage.JoinRequest(epoch, held, constants.version())));
-    return Step.to(state.at(MemberPhase.REQUESTED), effects.build());
+    return Step.to(state.withPhase(MemberPhase.REQUESTED), effects.build());
   }
 
   /** Spec: Join!ReceiveAck. */
@@ -105,7 +105,8 @@ final class JoinMember {
     if (state.phase() != MemberPhase.REQUESTED) {
       return Step.refuse(state, JoinRefusal.NOT_ASKED);
     }
-    return Step.to(state.at(MemberPhase.ACKNOWLEDGED), new JoinEffect.WriteHistory(ack.epoch()));
+    return Step.to(
+        state.withPhase(MemberPhase.ACKNOWLEDGED), new JoinEffect.WriteHistory(ack.epoch()));
   }
 
   /** Spec: Join!ReceiveNack. */
@@ -119,7 +120,7 @@ final class JoinMember {
     if (!state.offer().equals(Optional.of(nack.epoch()))) {
       return Step.refuse(state, JoinRefusal.OTHER_ROUND);
     }
-    return Step.to(state.at(MemberPhase.REFUSED));
+    return Step.to(state.withPhase(MemberPhase.REFUSED));
   }
 
   /**
@@ -142,7 +143,8 @@ final class JoinMember {
       return Step.refuse(state, JoinRefusal.NOT_ASKED);
     }
     return Step.to(
-        state.at(MemberPhase.CONFIRMED), new JoinEffect.Say(new JoinMessage.JoinConfirm(epoch)));
+        state.withPhase(MemberPhase.CONFIRMED),
+        new JoinEffect.Say(new JoinMessage.JoinConfirm(epoch)));
   }
 
   private static boolean isDc(JoinState state, NodeName sender, Epoch epoch) {

@@ -1,5 +1,6 @@
 package io.systole.protocol.join;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param held what this node's CIB is like, while its CIB manager can be asked
  * @param round the round that this node leads, if it is the DC
  */
+@RecordBuilder
 public record JoinState(
     Epoch seen,
     Optional<View> view,
@@ -23,7 +25,8 @@ public record JoinState(
     MemberPhase phase,
     Optional<Epoch> offer,
     Optional<HeldCib> held,
-    Optional<JoinRound> round) {
+    Optional<JoinRound> round)
+    implements JoinStateBuilder.With {
 
   /** A node that has just started. */
   public static JoinState initial(NodeName self) {
@@ -82,26 +85,18 @@ public record JoinState(
 
   JoinState seeing(Epoch epoch) {
     Epoch greatest = epoch.compareTo(seen) > 0 ? epoch : seen;
-    return new JoinState(greatest, view, dc, phase, offer, held, round);
-  }
-
-  JoinState at(MemberPhase newPhase) {
-    return new JoinState(seen, view, dc, newPhase, offer, held, round);
+    return withSeen(greatest);
   }
 
   JoinState offered(Epoch epoch) {
-    return new JoinState(seen, view, dc, MemberPhase.OFFERED, Optional.of(epoch), held, round);
-  }
-
-  JoinState holding(Optional<HeldCib> newHeld) {
-    return new JoinState(seen, view, dc, phase, offer, newHeld, round);
+    return withPhase(MemberPhase.OFFERED).withOffer(Optional.of(epoch));
   }
 
   JoinState leading(JoinRound newRound) {
-    return new JoinState(seen, view, dc, phase, offer, held, Optional.of(newRound));
+    return withRound(Optional.of(newRound));
   }
 
   JoinState notLeading() {
-    return new JoinState(seen, view, dc, phase, offer, held, Optional.empty());
+    return withRound(Optional.empty());
   }
 }

@@ -50,7 +50,7 @@ public final class Leadership
           draft.set(state.with(state.part().holding(changed.survivors())));
       case LeadershipEvent.SourceChosen chosen -> synchronise(draft, chosen);
       case LeadershipEvent.SynchroniseFailed failed ->
-          draft.set(state.failingIn(failed.replicas()));
+          draft.set(state.withFailedIn(failed.replicas()));
       case LeadershipEvent.SynchronisationOverdue(boolean synchronising) -> {
         if (synchronising) {
           draft.emit(new LeadershipEffect.CallElection());

@@ -41,7 +41,7 @@ final class LeadershipRules {
     this.facts = new PartFacts(nodes, state, roundFacts);
   }
 
-  /** The decision of the round, once the members have requested to join. */
+  /** Decides whether the round begins a term, once the members have requested to join. */
   TermDecision decision() {
     Optional<TermDecision> decision = byVotes().or(this::byNodes);
     if (decision.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.systole.protocol.leadership;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
@@ -13,19 +14,21 @@ import java.util.Set;
  * LeadershipRules}).
  *
  * @param part for rounds without a majority
- * @param decided the last round that this node has decided as the DC
+ * @param decided the last round that this node has led as far as the synchronisation of the CIB
  * @param quorateOnce whether this controller has ever been in a quorate view
  * @param ledger the votes
  * @param listed the nodes of the cluster, if they have changed since this controller was started
  * @param failedIn the view of the replicas in which a synchronisation of this DC has last failed
  */
+@RecordBuilder
 public record LeadershipState(
     PartMemory part,
     Optional<DecidedRound> decided,
     boolean quorateOnce,
     VoteLedger ledger,
     Optional<NodeList> listed,
-    Optional<ViewId> failedIn) {
+    Optional<ViewId> failedIn)
+    implements LeadershipStateBuilder.With {
 
   /** Nothing is remembered. */
   public static final LeadershipState NONE =
@@ -70,32 +73,22 @@ public record LeadershipState(
   }
 
   LeadershipState deciding(Epoch round, TermDecision decision) {
-    return new LeadershipState(
-        part,
-        Optional.of(new DecidedRound(round, decision)),
-        quorateOnce,
-        ledger,
-        listed,
-        failedIn);
+    return withDecided(Optional.of(new DecidedRound(round, decision)));
   }
 
   LeadershipState seeing(boolean quorate) {
-    return new LeadershipState(part, decided, quorateOnce || quorate, ledger, listed, failedIn);
+    return withQuorateOnce(quorateOnce || quorate);
   }
 
   LeadershipState with(PartMemory next) {
-    return new LeadershipState(next, decided, quorateOnce, ledger, listed, failedIn);
+    return withPart(next);
   }
 
   LeadershipState with(VoteLedger next) {
-    return new LeadershipState(part, decided, quorateOnce, next, listed, failedIn);
+    return withLedger(next);
   }
 
   LeadershipState listing(NodeList next) {
-    return new LeadershipState(part, decided, quorateOnce, ledger, Optional.of(next), failedIn);
-  }
-
-  LeadershipState failingIn(Optional<ViewId> replicas) {
-    return new LeadershipState(part, decided, quorateOnce, ledger, listed, replicas);
+    return withListed(Optional.of(next));
   }
 }

@@ -6,7 +6,7 @@ import io.systole.protocol.cib.Obstacle;
 import java.util.Optional;
 
 /**
- * Whether a round is for the whole cluster, so that it begins a term of the CIB.
+ * Whether a round begins a term of the CIB, and which replicas count in that term.
  *
  * @param keepers the replicas that count in the term; if empty, any quorum of the view does
  * @param obstacle present if the round begins no term
@@ -20,7 +20,7 @@ public record TermDecision(Optional<Keepers> keepers, Optional<Obstacle> obstacl
     return new TermDecision(Optional.of(keepers), Optional.empty());
   }
 
-  /** No term. */
+  /** The round begins no term. */
   public static TermDecision none(Obstacle obstacle) {
     return new TermDecision(Optional.empty(), Optional.of(obstacle));
   }
@@ -34,7 +34,7 @@ public record TermDecision(Optional<Keepers> keepers, Optional<Obstacle> obstacl
     return keepers.flatMap(Keepers::basis);
   }
 
-  /** Whether neither decision has a term, and other changes wait under each. */
+  /** Whether both decisions refuse a term, but let different kinds of changes wait for one. */
   boolean holdsOtherChangesThan(TermDecision other) {
     return obstacle.isPresent()
         && other.obstacle.filter(known -> known.awaits() != obstacle.get().awaits()).isPresent();

@@ -104,7 +104,7 @@ final class VoteHandover {
             .map(term -> rules.handedOver(ledger.intended(), self, rest(ledger, term, ordered)))
             .filter(votes -> !votes.equals(ledger.known()));
     if (after.isPresent()) {
-      put(draft, ledger.asLeaving().withMoves(after));
+      put(draft, ledger.withLeaving(true).withMoves(after));
       draft.emit(new LeadershipEffect.StartHandoverTimer());
     } else {
       draft.emit(new LeadershipEffect.Leave(STOPPED));

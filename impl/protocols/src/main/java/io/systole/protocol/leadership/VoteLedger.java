@@ -3,6 +3,7 @@ package io.systole.protocol.leadership;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import java.util.Optional;
@@ -19,13 +20,15 @@ import java.util.function.Predicate;
  * @param term the last round in which votes may move
  * @param leaving whether this node goes as soon as its moves are stored and delivered
  */
+@RecordBuilder
 public record VoteLedger(
     Votes known,
     Optional<Votes> moves,
     Storage storage,
     ImmutableSortedMap<NodeName, VoteReport> reports,
     Optional<Term> term,
-    boolean leaving) {
+    boolean leaving)
+    implements VoteLedgerBuilder.With {
 
   /**
    * Stable storage.
@@ -73,26 +76,10 @@ public record VoteLedger(
   }
 
   VoteLedger knowing(Votes votes) {
-    return new VoteLedger(known.merged(votes), moves, storage, reports, term, leaving);
-  }
-
-  VoteLedger withMoves(Optional<Votes> next) {
-    return new VoteLedger(known, next, storage, reports, term, leaving);
+    return withKnown(known.merged(votes));
   }
 
   VoteLedger withStorage(Optional<Votes> kept, boolean busy) {
-    return new VoteLedger(known, moves, new Storage(kept, busy), reports, term, leaving);
-  }
-
-  VoteLedger withReports(ImmutableSortedMap<NodeName, VoteReport> next) {
-    return new VoteLedger(known, moves, storage, next, term, leaving);
-  }
-
-  VoteLedger withTerm(Optional<Term> next) {
-    return new VoteLedger(known, moves, storage, reports, next, leaving);
-  }
-
-  VoteLedger asLeaving() {
-    return new VoteLedger(known, moves, storage, reports, term, true);
+    return withStorage(new Storage(kept, busy));
   }
 }

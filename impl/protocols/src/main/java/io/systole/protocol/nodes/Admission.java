@@ -2,6 +2,7 @@ package io.systole.protocol.nodes;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import java.util.Set;
@@ -19,10 +20,12 @@ import java.util.Set;
  * @param overtaken the nodes that have joined during a fencing that then succeeded
  * @param barred the nodes that are left out of this DC's round
  */
+@RecordBuilder
 public record Admission(
     ImmutableSortedMap<NodeName, ImmutableSortedSet<Long>> awaited,
     ImmutableSortedSet<NodeName> overtaken,
-    ImmutableSortedSet<NodeName> barred) {
+    ImmutableSortedSet<NodeName> barred)
+    implements AdmissionBuilder.With {
 
   static final Admission OPEN =
       new Admission(ImmutableSortedMap.of(), ImmutableSortedSet.of(), ImmutableSortedSet.of());
@@ -50,14 +53,12 @@ public record Admission(
 
   /** Spec: {@code Admission!Succeeded}, for a success that does not count. */
   Admission overtakenBy(NodeName target) {
-    return new Admission(awaited, SortedCollections.with(overtaken, target), barred);
+    return withOvertaken(SortedCollections.with(overtaken, target));
   }
 
   /** Spec: {@code Admission!Opened}. The peers are the other members of the view. */
   Admission opened(Set<NodeName> peers) {
-    return new Admission(
-        awaited,
-        overtaken,
+    return withBarred(
         SortedCollections.only(
             overtaken, node -> peers.contains(node) && awaited.containsKey(node)));
   }
@@ -72,11 +73,9 @@ public record Admission(
   }
 
   private Admission awaiting(NodeName target, ImmutableSortedSet<Long> epochs) {
-    return new Admission(
+    return withAwaited(
         epochs.isEmpty()
             ? SortedCollections.without(awaited, target)
-            : SortedCollections.with(awaited, target, epochs),
-        overtaken,
-        barred);
+            : SortedCollections.with(awaited, target, epochs));
   }
 }

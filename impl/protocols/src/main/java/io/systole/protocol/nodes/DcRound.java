@@ -2,13 +2,14 @@ package io.systole.protocol.nodes;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 
 /**
- * The peers as the DC of a complete round sees them.
+ * A complete round, as its DC sees it: the members, and the fencings that the DC has requested.
  *
  * @param quorate whether the DC acts for the whole cluster
  * @param members the nodes that take orders
@@ -16,13 +17,15 @@ import java.util.Optional;
  * @param fencing the fencings of plans that have not ended, by target
  * @param held whether planning waits for controllers that are being restarted
  */
+@RecordBuilder
 public record DcRound(
     Epoch epoch,
     boolean quorate,
     ImmutableSortedSet<NodeName> members,
     ImmutableSortedSet<NodeName> fenced,
     ImmutableSortedMap<NodeName, FencingTask> fencing,
-    boolean held) {
+    boolean held)
+    implements DcRoundBuilder.With {
 
   public boolean isFencing(NodeName node) {
     return task(node, /* fences= */ true).isPresent();
@@ -39,20 +42,15 @@ public record DcRound(
   }
 
   DcRound with(ImmutableSortedMap<NodeName, FencingTask> tasks) {
-    return new DcRound(epoch, quorate, members, fenced, tasks, held);
+    return withFencing(tasks);
   }
 
   DcRound down(NodeName node) {
-    return new DcRound(
-        epoch,
-        quorate,
-        SortedCollections.without(members, node),
-        SortedCollections.with(fenced, node),
-        fencing,
-        held);
+    return withMembers(SortedCollections.without(members, node))
+        .withFenced(SortedCollections.with(fenced, node));
   }
 
   DcRound released() {
-    return new DcRound(epoch, quorate, members, fenced, fencing, false);
+    return withHeld(false);
   }
 }

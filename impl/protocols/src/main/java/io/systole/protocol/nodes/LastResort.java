@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * Decides whether the voters of an election that does not end fence its silent members. No
- * scheduler follows, so only settings that forbid every fencing count.
+ * scheduler runs without a DC, so only the settings that forbid every fencing count.
  *
  * <p>Spec: {@code LastResort}.
  *
@@ -20,7 +20,10 @@ public record LastResort(
     boolean mayFence,
     FencingPolicy policy) {
 
-  /** The one voter that acts: the last DC, or else the first. There must be a voter. */
+  /**
+   * The voter that requests the fencing: the last DC, or else the first voter. There must be a
+   * voter.
+   */
   public NodeName requester(NodeName lastDc) {
     return voters.contains(lastDc) ? lastDc : voters.first();
   }
@@ -29,7 +32,7 @@ public record LastResort(
     return Sets.difference(members, voters);
   }
 
-  /** Why nobody is fenced; empty if the silent members are. */
+  /** The reason not to fence the silent members, if there is one. */
   public Optional<String> objection() {
     if (!policy.enabled()) {
       return Optional.of("fencing is disabled");

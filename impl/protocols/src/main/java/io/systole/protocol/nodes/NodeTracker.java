@@ -2,7 +2,7 @@ package io.systole.protocol.nodes;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.Sets;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import java.util.Collection;
@@ -24,6 +24,7 @@ import java.util.function.Predicate;
  *     in a round
  * @param admission of nodes that return during their fencing
  */
+@RecordBuilder
 public record NodeTracker(
     long since,
     ImmutableSortedMap<NodeName, Long> lastMember,
@@ -32,7 +33,8 @@ public record NodeTracker(
     ImmutableSortedSet<NodeName> givenUp,
     ImmutableSortedMap<NodeName, Integer> fencingFailures,
     ImmutableSortedMap<NodeName, Integer> recent,
-    Admission admission) {
+    Admission admission)
+    implements NodeTrackerBuilder.With {
 
   /** Nothing is remembered. */
   public static final NodeTracker NONE =
@@ -62,7 +64,7 @@ public record NodeTracker(
     return SortedCollections.only(fencings.keySet(), this::isFenced);
   }
 
-  /** These nodes take part in an epoch: what was counted against them before is over. */
+  /** These nodes take part in an epoch: their earlier fencings and failures no longer count. */
   public NodeTracker members(long epoch, Collection<NodeName> members) {
     TreeMap<NodeName, Long> last = new TreeMap<>(lastMember);
     TreeMap<NodeName, Integer> failures = new TreeMap<>(fencingFailures);
@@ -70,15 +72,10 @@ public record NodeTracker(
       last.put(member, epoch);
       failures.remove(member);
     }
-    return new NodeTracker(
-        since == 0 ? epoch : since,
-        ImmutableSortedMap.copyOf(last),
-        fencings,
-        awaited,
-        givenUp,
-        ImmutableSortedMap.copyOf(failures),
-        recent,
-        admission.abandoned(members));
+    return withSince(since == 0 ? epoch : since)
+        .withLastMember(ImmutableSortedMap.copyOf(last))
+        .withFencingFailures(ImmutableSortedMap.copyOf(failures))
+        .withAdmission(admission.abandoned(members));
   }
 
   /** Whether the node's controller was missed, and has not confirmed a join since. */
@@ -87,88 +84,34 @@ public record NodeTracker(
   }
 
   NodeTracker awaiting(NodeName node) {
-    ImmutableSortedSet<NodeName> nodes =
-        ImmutableSortedSet.<NodeName>naturalOrder().addAll(awaited).add(node).build();
-    return new NodeTracker(
-        since, lastMember, fencings, nodes, givenUp, fencingFailures, recent, admission);
+    return withAwaited(SortedCollections.with(awaited, node));
   }
 
   NodeTracker givingUp(NodeName node) {
-    ImmutableSortedSet<NodeName> one = ImmutableSortedSet.of(node);
-    return new NodeTracker(
-        since,
-        lastMember,
-        fencings,
-        ImmutableSortedSet.copyOf(Sets.difference(awaited, one)),
-        ImmutableSortedSet.copyOf(Sets.union(givenUp, one)),
-        fencingFailures,
-        recent,
-        admission);
+    return withAwaited(SortedCollections.without(awaited, node))
+        .withGivenUp(SortedCollections.with(givenUp, node));
   }
 
   /** Only {@code missing} nodes can still be awaited or given up. */
   NodeTracker missingOnly(Predicate<NodeName> missing) {
-    return new NodeTracker(
-        since,
-        lastMember,
-        fencings,
-        SortedCollections.only(awaited, missing),
-        SortedCollections.only(givenUp, missing),
-        fencingFailures,
-        recent,
-        admission);
+    return withAwaited(SortedCollections.only(awaited, missing))
+        .withGivenUp(SortedCollections.only(givenUp, missing));
   }
 
   NodeTracker fencingFailed(NodeName node) {
-    TreeMap<NodeName, Integer> failures = new TreeMap<>(fencingFailures);
-    failures.merge(node, 1, Integer::sum);
-    return new NodeTracker(
-        since,
-        lastMember,
-        fencings,
-        awaited,
-        givenUp,
-        ImmutableSortedMap.copyOf(failures),
-        recent,
-        admission);
+    return withFencingFailures(
+        SortedCollections.with(fencingFailures, node, fencingFailures.getOrDefault(node, 0) + 1));
   }
 
-  /** A fencing of the node that was asked for in the epoch {@code asOf} has succeeded. */
+  /** A fencing of the node that was requested in the epoch {@code asOf} has succeeded. */
   public NodeTracker fenced(NodeName node, long asOf) {
-    TreeMap<NodeName, Long> more = new TreeMap<>(fencings);
-    more.merge(node, asOf, Math::max);
-    TreeMap<NodeName, Integer> failures = new TreeMap<>(fencingFailures);
-    failures.remove(node);
-    return new NodeTracker(
-        since,
-        lastMember,
-        ImmutableSortedMap.copyOf(more),
-        awaited,
-        givenUp,
-        ImmutableSortedMap.copyOf(failures),
-        recent,
-        admission);
-  }
-
-  NodeTracker fencedLately(ImmutableSortedMap<NodeName, Integer> counts) {
-    return new NodeTracker(
-        since, lastMember, fencings, awaited, givenUp, fencingFailures, counts, admission);
-  }
-
-  NodeTracker with(Admission next) {
-    return new NodeTracker(
-        since, lastMember, fencings, awaited, givenUp, fencingFailures, recent, next);
+    return withoutFailures(node)
+        .withFencings(
+            SortedCollections.with(
+                fencings, node, Math.max(asOf, fencings.getOrDefault(node, asOf))));
   }
 
   NodeTracker withoutFailures(NodeName node) {
-    return new NodeTracker(
-        since,
-        lastMember,
-        fencings,
-        awaited,
-        givenUp,
-        SortedCollections.without(fencingFailures, node),
-        recent,
-        admission);
+    return withFencingFailures(SortedCollections.without(fencingFailures, node));
   }
 }

@@ -54,7 +54,7 @@ public sealed interface NodesEvent {
       long holdLimit)
       implements NodesEvent {}
 
-  /** This node decides nothing any more. */
+  /** This node is no longer the DC. */
   record SteppedDown() implements NodesEvent {}
 
   record HoldPassed() implements NodesEvent {}

@@ -7,8 +7,8 @@ import java.util.function.UnaryOperator;
 /**
  * A controller's knowledge of its peers.
  *
- * @param tracker is kept from round to round
- * @param dcRound if this node is the DC of a complete round
+ * @param tracker the facts that are kept from round to round
+ * @param dcRound present if this node is the DC of a complete round
  * @param early the fencing that this node has requested before its round was complete
  */
 public record NodesState(NodeTracker tracker, Optional<DcRound> dcRound, EarlyFencing early) {
@@ -49,6 +49,6 @@ public record NodesState(NodeTracker tracker, Optional<DcRound> dcRound, EarlyFe
   }
 
   NodesState withAdmission(UnaryOperator<Admission> change) {
-    return with(tracker.with(change.apply(tracker.admission())));
+    return with(tracker.withAdmission(change.apply(tracker.admission())));
   }
 }

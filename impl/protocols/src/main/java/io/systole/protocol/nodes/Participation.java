@@ -35,7 +35,7 @@ public final class Participation
         await(draft, daemon);
       }
       case ParticipationEvent.LimitPassed(Service daemon) -> overdue(draft, daemon);
-      case ParticipationEvent.ViewChanged _ -> draft.set(state.withGroups(true));
+      case ParticipationEvent.ViewChanged _ -> draft.set(state.withInGroups(true));
       case ParticipationEvent.HistoryNeeded _ -> historyNeeded(draft);
       case ParticipationEvent.HistoryArrived arrived -> historyArrived(draft, arrived);
       case ParticipationEvent.LeaveRequested requested -> leaveRequested(draft, requested);
@@ -92,7 +92,7 @@ public final class Participation
             .withLate(without(daemons.awaited(), daemon), with(daemons.overdue(), daemon)));
     draft.emit(new ParticipationEffect.ReportFaults());
     if (draft.state().inGroups()) {
-      draft.set(draft.state().withGroups(false));
+      draft.set(draft.state().withInGroups(false));
       draft.emit(new ParticipationEffect.StandAside(draft.state().daemonFault().orElseThrow()));
     }
   }
@@ -116,7 +116,7 @@ public final class Participation
     }
     answered(draft, Service.EXECUTOR);
     if (mayEnter(draft.state())) {
-      draft.set(draft.state().withGroups(true));
+      draft.set(draft.state().withInGroups(true));
       draft.emit(new ParticipationEffect.EnterGroups(arrived.hadView()));
     }
     draft.emit(new ParticipationEffect.TakeHistory(arrived.history()));
@@ -195,7 +195,7 @@ public final class Participation
 
   private static void end(
       Draft<ParticipationState, ParticipationEffect> draft, ParticipationEffect how) {
-    draft.set(draft.state().gone());
+    draft.set(draft.state().withLeft(true));
     draft.emit(how);
   }
 

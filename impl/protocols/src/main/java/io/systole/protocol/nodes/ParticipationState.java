@@ -1,6 +1,7 @@
 package io.systole.protocol.nodes;
 
 import com.google.common.collect.ImmutableSortedSet;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.Epoch;
 import java.util.Optional;
 
@@ -16,13 +17,15 @@ import java.util.Optional;
  * @param leavingSince when this node was asked to leave, in seconds since 1970
  * @param left whether it may leave, or has left: it takes part in nothing any more
  */
+@RecordBuilder
 public record ParticipationState(
     boolean inGroups,
     Daemons daemons,
     boolean holding,
     long since,
     Optional<Long> leavingSince,
-    boolean left) {
+    boolean left)
+    implements ParticipationStateBuilder.With {
 
   public static final ParticipationState INITIAL =
       new ParticipationState(
@@ -66,23 +69,15 @@ public record ParticipationState(
     };
   }
 
-  ParticipationState withGroups(boolean member) {
-    return new ParticipationState(member, daemons, holding, since, leavingSince, left);
-  }
-
   ParticipationState withConnected(ImmutableSortedSet<Service> connected) {
     Daemons next = new Daemons(connected, daemons.awaited, daemons.overdue);
-    return new ParticipationState(inGroups, next, holding, since, leavingSince, left);
+    return withDaemons(next);
   }
 
   ParticipationState withLate(
       ImmutableSortedSet<Service> awaited, ImmutableSortedSet<Service> overdue) {
     Daemons next = new Daemons(daemons.connected, awaited, overdue);
-    return new ParticipationState(inGroups, next, holding, since, leavingSince, left);
-  }
-
-  ParticipationState withHolding(boolean any) {
-    return new ParticipationState(inGroups, daemons, any, since, leavingSince, left);
+    return withDaemons(next);
   }
 
   ParticipationState engagedIn(Epoch epoch) {
@@ -92,10 +87,6 @@ public record ParticipationState(
   }
 
   ParticipationState leaving(long nowSeconds) {
-    return new ParticipationState(inGroups, daemons, holding, since, Optional.of(nowSeconds), left);
-  }
-
-  ParticipationState gone() {
-    return new ParticipationState(inGroups, daemons, holding, since, leavingSince, true);
+    return withLeavingSince(Optional.of(nowSeconds));
   }
 }

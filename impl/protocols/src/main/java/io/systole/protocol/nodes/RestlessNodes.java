@@ -22,12 +22,12 @@ final class RestlessNodes {
     NodeTracker tracker = draft.state().tracker();
     ImmutableSortedMap<NodeName, Integer> recent =
         SortedCollections.with(tracker.recent(), counted.target(), counted.lately());
-    draft.set(draft.state().with(tracker.fencedLately(recent)));
+    draft.set(draft.state().with(tracker.withRecent(recent)));
   }
 
   /** Only the first round after a fencing holds a node back, so a released node stays released. */
   static NodeTracker present(NodeTracker tracker, Set<NodeName> members) {
-    return tracker.fencedLately(
+    return tracker.withRecent(
         ImmutableSortedMap.copyOfSorted(
             Maps.filterKeys(
                 tracker.recent(), node -> !members.contains(node) || tracker.isFenced(node))));

@@ -14,6 +14,7 @@ import io.systole.cib.history.RefusedOrder;
 import io.systole.cib.history.RefusedOrder.Cause;
 import io.systole.cib.resources.Allowances;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +95,7 @@ final class Guard {
     }
     NodeName target = Claim.spelling(order.target());
     // A DC without a status looks for the resource only on these nodes.
-    if (call.is("migrate_to")
+    if (call.is(Task.MIGRATE_TO)
         && around.allowed().nodes().contains(target)
         && !around.allowed().mayArrive(call.resource(), target)) {
       return refusal(call, Cause.TARGET, Stream.of(target));
@@ -115,15 +116,15 @@ final class Guard {
                     claim -> ends.contains(claim.node()) && isAlike.test(claim)));
     List<Claim> own = requireNonNull(isOwn.get(true));
     List<Claim> others = requireNonNull(isOwn.get(false));
-    if (call.is("migrate_to") && own.stream().anyMatch(Guard::isPromoted)) {
+    if (call.is(Task.MIGRATE_TO) && own.stream().anyMatch(Guard::isPromoted)) {
       return refusal(call, Cause.PROMOTED, own.stream().filter(Guard::isPromoted).map(Claim::node));
     }
     List<Claim> promoted = others.stream().filter(Guard::isPromoted).toList();
-    if (call.is("promote") && count(promoted, allowed) >= allowed.promoted()) {
+    if (call.is(Task.PROMOTE) && count(promoted, allowed) >= allowed.promoted()) {
       return refusal(call, Cause.PROMOTED, promoted.stream().map(Claim::node));
     }
     // A promotion starts nothing. The source of a migration keeps its claim until its stop.
-    if (call.is("promote") && own.stream().anyMatch(claim -> claim.role() != Role.LEFT)) {
+    if (call.is(Task.PROMOTE) && own.stream().anyMatch(claim -> claim.role() != Role.LEFT)) {
       return Optional.empty();
     }
     List<Claim> active =
@@ -151,7 +152,7 @@ final class Guard {
     return machine != null
         && entries.get(Allowances.configuredId(machine)).stream()
             .anyMatch(one ->
-                one.isOpen() && one.call().is("start") && one.call().resource().equals(machine));
+                one.isOpen() && one.call().is(Task.START) && one.call().resource().equals(machine));
   }
 
   private boolean isAwaited(String resource, NodeName node) {

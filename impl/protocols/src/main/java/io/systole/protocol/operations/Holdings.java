@@ -7,6 +7,7 @@ import io.systole.cib.history.Claim.Role;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.Sighting;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +63,7 @@ public record Holdings(Claims claims, Surroundings around) {
     return Claim.of(
         activation.call().resource(),
         activation.target(),
-        activation.call().is("promote") ? Role.PROMOTED : Role.STARTED,
+        activation.call().is(Task.PROMOTE) ? Role.PROMOTED : Role.STARTED,
         activation.details().digest());
   }
 
@@ -75,7 +76,7 @@ public record Holdings(Claims claims, Surroundings around) {
     String digest = intent.details().digest();
     Holdings next = call.activates() ? raised(madeBy(intent)) : this;
     Optional<Claim> made = next.claims.get(call.resource(), intent.target());
-    if (made.isPresent() && call.is("migrate_to")) {
+    if (made.isPresent() && call.is(Task.MIGRATE_TO)) {
       // A host reports a failure as well when it has only lost the connection.
       boolean relayed = !call.node().equals(call.performer());
       return next.with(
@@ -83,7 +84,7 @@ public record Holdings(Claims claims, Surroundings around) {
               ? made.get().delivered(Optional.of(call.node()), made.get().arrival())
               : arrived(made.get()));
     }
-    boolean applies = call.is("start") || call.is("reload") || call.is("reload-agent");
+    boolean applies = call.is(Task.START) || call.task().reloads();
     return made.filter(_ -> applies && ending == Ending.SUCCEEDED)
         .map(claim -> next.with(claim.using(digest)))
         .orElse(next);

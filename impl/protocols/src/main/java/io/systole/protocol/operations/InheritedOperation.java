@@ -7,9 +7,10 @@ import java.util.Optional;
  * its executor's history under the new epoch, so an order that is not there never begins.
  *
  * @param succeeded the result, if the CIB has one
- * @param reported whether its performer is a member of the new round
- * @param connected whether that member is its node, or still holds the connection to it
- * @param running whether the history has it as pending
+ * @param reported whether the operation's performer is a member of the new round
+ * @param connected whether the performer is the operation's node, or is still connected to that
+ *     node
+ * @param running whether the history has the operation as pending
  * @param migration whether it is a {@code migrate_to}
  * @param active whether the history shows the resource as active on the node
  */

@@ -19,6 +19,7 @@ import io.systole.cib.history.Sighting;
 import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
+import io.systole.kernel.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -250,7 +251,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     Draft draft = new Draft(state);
     for (Intent intent : state.entries().values()) {
       Intent.Call call = intent.call();
-      boolean harmless = call.node().equals(node) && !call.is("migrate_to");
+      boolean harmless = call.node().equals(node) && !call.is(Task.MIGRATE_TO);
       if (!call.node().equals(node) && !call.performer().equals(node)) {
         continue;
       }

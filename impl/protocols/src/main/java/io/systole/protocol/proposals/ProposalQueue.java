@@ -15,10 +15,10 @@ import java.util.stream.Stream;
  * are made in order.
  *
  * @param last the number of the last proposal
- * @param underWay what was proposed and not answered
- * @param waiting what comes after it
- * @param resting whether to wait a little, since the last proposal came at a bad time
- * @param reached the version of the CIB that has all that was accepted of the current round's DC
+ * @param underWay the batch that was proposed and not answered
+ * @param waiting the batches that follow
+ * @param resting whether the queue pauses after a refusal
+ * @param reached the version of the CIB that has all accepted edits of this DC in its present round
  */
 public record ProposalQueue(
     long last,
@@ -33,7 +33,7 @@ public record ProposalQueue(
   /**
    * Edits that are made all or none.
    *
-   * @param round in which they were wanted
+   * @param round the epoch in which the edits were wanted
    * @param subject the node that they are about, the kind of gathered results, or empty
    */
   public record Batch(Purpose purpose, Epoch round, String subject, ImmutableList<CibEdit> edits) {

@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Brings edits into the CIB in the order in which they were wanted, whatever comes between.
+ * Brings edits into the CIB in the order in which they were wanted. A refusal or a restart of the
+ * CIB manager does not change that order.
  *
  * <p>Spec: {@code ProposalsNode}.
  */
@@ -137,8 +138,8 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
   }
 
   /**
-   * New nodes that were refused for good are proposed again in the next round, and must not hold up
-   * what comes after them. All else must come into the CIB, whatever the reason was.
+   * Every refused batch is proposed again, except a change of the configuration that was refused
+   * for good. The next round repeats that one, and it must not hold up later batches.
    */
   private static void refused(
       Draft<ProposalQueue, ProposalsEffect> draft,
@@ -151,7 +152,7 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
     }
   }
 
-  /** Puts a batch back to where it was, unless the round is over whose DC wanted it. */
+  /** Puts a batch back at the head of the queue. A DC's batch is dropped if its round is over. */
   private static void again(Draft<ProposalQueue, ProposalsEffect> draft, Batch batch, Epoch seen) {
     if (!batch.purpose().isOfDc() || batch.round().equals(seen)) {
       draft.set(draft.state().again(batch));

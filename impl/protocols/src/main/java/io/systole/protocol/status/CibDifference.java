@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.List;
@@ -132,7 +133,7 @@ record CibDifference(
   private static TreeMap<NodeName, Element> states(List<Element> status) {
     TreeMap<NodeName, Element> states = new TreeMap<>();
     for (Element state : status) {
-      if (state.is("node_state")) {
+      if (state.is(NodeState.TAG)) {
         NodeStates.name(state).ifPresent(node -> states.put(node, state));
       }
     }
@@ -148,7 +149,7 @@ record CibDifference(
   }
 
   private static Optional<Element> attributes(Optional<Element> state) {
-    return state.flatMap(element -> element.child("transient_attributes"));
+    return state.flatMap(element -> element.child(NodeState.TRANSIENT));
   }
 
   private static Element resources(Optional<Element> state) {

@@ -20,6 +20,7 @@ import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.NodeKind;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Surroundings;
 import io.systole.xml.Element;
@@ -61,7 +62,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
     Element status = cib.status();
     Surroundings around = surroundings(known, cibAtSeconds);
     ImmutableList.Builder<Claim> found = ImmutableList.builder();
-    for (Element state : status.children("node_state")) {
+    for (Element state : status.children(NodeState.TAG)) {
       new SightingReader(cib, cibAtSeconds)
           .sightings(state)
           .forEach(seen ->
@@ -72,7 +73,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
     Optional<NodeName> writer = ClaimSection.writer(status);
     if (writer.isEmpty()) {
       LedgerSection.read(status).forEach(entry -> leftBy(entry).ifPresent(found::add));
-      status.children("node_state").stream().flatMap(this::sent).forEach(found::add);
+      status.children(NodeState.TAG).stream().flatMap(this::sent).forEach(found::add);
     }
     List<NodeName> unheard =
         writer.filter(dc -> peers.members().contains(dc) || hasLeftInOrder(dc)).isPresent()
@@ -138,23 +139,23 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
         .filter(history -> !StatusHistories.agentOf(history).isConnection())
         .flatMap(history ->
             Sighting.last(history)
-                .filter(last -> last.operation().equals("migrate_to"))
+                .filter(last -> last.task() == Task.MIGRATE_TO)
                 .flatMap(last -> last.element().attribute("migrate_target"))
                 .filter(NodeName::isValid)
                 .map(name -> Claim.of(history.id(), new NodeName(name), Claim.Role.STARTED, ""))
                 .stream());
   }
 
-  /** A DC without claims has kept an entry in their place. */
+  /** The claim that an ended entry stands for. A DC of an earlier release kept no claims. */
   private static Optional<Claim> leftBy(Intent entry) {
     Intent.Call call = entry.call();
     boolean lost = entry.stage() == Intent.Stage.LOST;
     if (entry.isOpen()
         || !call.isClaimed()
-        || !(call.is("migrate_to") || (lost && call.activates()))) {
+        || !(call.is(Task.MIGRATE_TO) || (lost && call.activates()))) {
       return Optional.empty();
     }
-    Claim.Role role = call.is("promote") ? Claim.Role.PROMOTED : Claim.Role.STARTED;
+    Claim.Role role = call.is(Task.PROMOTE) ? Claim.Role.PROMOTED : Claim.Role.STARTED;
     return Optional.of(Claim.of(call.resource(), entry.target(), role, entry.details().digest()));
   }
 
@@ -177,7 +178,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
                 .orElse(isNew && fencesUnseenNodes()));
   }
 
-  /** A DC writes that it may leave after all its entries. A fencing would erase its history. */
+  /** A DC that leaves in order has written all its entries before. A fenced DC has no history. */
   private boolean hasLeftInOrder(NodeName dc) {
     return NodeStates.isExpectedDown(cib, dc)
         && !peers.fenced().contains(dc)
@@ -223,7 +224,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
                         Comparator.comparingInt(OperationRecord::callId)
                             .thenComparingInt(OperationRecord::rc)))
             .filter(last -> last.isDone() && last.rc() == OcfResult.OK)
-            .filter(last -> !last.operation().equals("stop"))
+            .filter(last -> last.task() != Task.STOP)
             .isPresent();
   }
 

@@ -88,8 +88,8 @@ final class CleanedFailures {
   }
 
   /**
-   * An executor's history without the failures that were cleaned up: those that the CIB has no
-   * more, though it has something later of the same resource.
+   * An executor's history without the failures that were cleaned up: the CIB lacks them, although
+   * it has a later entry of the same resource.
    *
    * @param history {@code <lrm_resources>}
    * @param known the node's state in the CIB
@@ -103,9 +103,9 @@ final class CleanedFailures {
   }
 
   /**
-   * The same for one {@code <lrm_resource>}.
+   * One {@code <lrm_resource>} of an executor's history, without the failure that was cleaned up.
    *
-   * @param known what the CIB has of it
+   * @param known the same resource in the CIB
    */
   private static Element withoutIn(Element told, Optional<Element> known) {
     ImmutableList<Element> entries = known.map(Element::children).orElse(ImmutableList.of());

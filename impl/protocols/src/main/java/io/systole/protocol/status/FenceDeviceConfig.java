@@ -5,6 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
 import io.systole.cib.resources.FenceDevices;
 import io.systole.cib.resources.FencingTopology;
 import io.systole.cib.resources.NodeDefinition;
@@ -96,7 +97,7 @@ public final class FenceDeviceConfig {
 
   private static ImmutableList<Element> attributes(Cib cib, NodeName self) {
     return cib.nodeState(self)
-        .map(state -> state.children("transient_attributes"))
+        .map(state -> state.children(NodeState.TRANSIENT))
         .orElse(ImmutableList.of());
   }
 

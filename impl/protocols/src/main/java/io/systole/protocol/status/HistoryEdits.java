@@ -45,7 +45,7 @@ public final class HistoryEdits {
         id, node, Element.of("lrm_resource", "id", resource, OperationRecord.CANCELLED_CALL, call));
   }
 
-  /** The whole history, in place of what the CIB had. */
+  /** The edits that replace a node's whole history. */
   public static ImmutableList<CibEdit> replace(String id, NodeName node, Element resources) {
     return ImmutableList.of(dropAll(id), inHistory(id, node, resources));
   }
@@ -116,7 +116,7 @@ public final class HistoryEdits {
   private static CibEdit inHistory(String id, NodeName node, Element resources) {
     return new CibEdit.Modify(
         STATUS,
-        Element.of("node_state", "id", id, "uname", node.value())
+        Element.of(NodeState.TAG, "id", id, "uname", node.value())
             .plus(Element.of("lrm", "id", id).plus(resources)),
         true);
   }
@@ -132,9 +132,9 @@ public final class HistoryEdits {
   }
 
   /**
-   * The removal of a resource from a node's history. Its element goes, too: the scheduler would
-   * want an empty one deleted again and again. The element is the same on all nodes, so this one is
-   * marked first.
+   * Removes a resource from a node's history, with its element: the scheduler would ask again and
+   * again to delete an empty one. All nodes have an equal element, so the first edit marks this
+   * node's.
    */
   public static ImmutableList<CibEdit> drop(String id, NodeName node, String resource) {
     Element marked = Element.of("lrm_resource", "id", resource, "on_node", node.value());

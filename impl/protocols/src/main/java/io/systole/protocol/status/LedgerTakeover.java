@@ -8,6 +8,7 @@ import io.systole.cib.history.StatusHistories;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.protocol.operations.InheritedOperation;
 import io.systole.xml.Element;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class LedgerTakeover {
         history.stream()
             .flatMap(one -> OperationRecord.in(one).stream())
             .anyMatch(entry -> entry.isOf(intent.key())),
-        call.is("migrate_to"),
+        call.is(Task.MIGRATE_TO),
         showsActive(history));
   }
 
@@ -68,7 +69,7 @@ public final class LedgerTakeover {
         .flatMap(RemoteNodeWriter::last)
         .map(OperationRecord::new)
         .filter(last -> OcfResult.withoutDegradation(last.rc()) == OcfResult.OK)
-        .filter(last -> !last.operation().equals("stop"))
+        .filter(last -> last.task() != Task.STOP)
         .isPresent();
   }
 

@@ -60,7 +60,7 @@ final class NodeListing {
         .filter(state -> NodeIds.isOf(state, member))
         .filter(state -> NodeIds.isOfRemote(state) || !state.id().equals(id))
         .<CibEdit>map(
-            state -> new CibEdit.Delete("status", Element.of("node_state", "id", state.id())))
+            state -> new CibEdit.Delete("status", Element.of(NodeState.TAG, "id", state.id())))
         .toList();
   }
 
@@ -71,12 +71,12 @@ final class NodeListing {
   private static Map<String, NodeName> owners(Cib cib, NodeIds ids, Set<NodeName> members) {
     Map<String, NodeName> owners = new LinkedHashMap<>();
     members.forEach(node -> owners.put(ids.ofMember(cib, node), node));
-    for (Element state : cib.status().children("node_state")) {
-      if (!NodeIds.isOfRemote(state)) {
-        new NodeState(state)
+    for (NodeState state : NodeState.in(cib.status())) {
+      if (!NodeIds.isOfRemote(state.element())) {
+        state
             .name()
             .filter(node -> NodeIds.isListed(cib, node))
-            .ifPresent(node -> owners.putIfAbsent(state.id(), node));
+            .ifPresent(node -> owners.putIfAbsent(state.element().id(), node));
       }
     }
     List<Element> stateless =

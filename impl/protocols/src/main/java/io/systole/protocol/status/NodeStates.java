@@ -55,12 +55,12 @@ final class NodeStates {
         ? Optional.empty()
         : Optional.of(
             modify(
-                Element.of("node_state", "id", id, "uname", node.value(), "expected", "member")));
+                Element.of(NodeState.TAG, "id", id, "uname", node.value(), "expected", "member")));
   }
 
   /** A node that may go. */
   static CibEdit mayGo(String id, NodeName node) {
-    return modify(Element.of("node_state", "id", id, "uname", node.value(), "expected", "down"));
+    return modify(Element.of(NodeState.TAG, "id", id, "uname", node.value(), "expected", "down"));
   }
 
   /**
@@ -74,7 +74,7 @@ final class NodeStates {
   }
 
   static CibEdit forgetAttributes(String id) {
-    return new CibEdit.Delete(STATUS, Element.of("transient_attributes", "id", id));
+    return new CibEdit.Delete(STATUS, Element.of(NodeState.TRANSIENT, "id", id));
   }
 
   /** Whether the CIB has the node as one that is gone in order. */
@@ -84,21 +84,21 @@ final class NodeStates {
 
   /** Why a node takes no orders; empty if nothing is wrong. */
   static CibEdit fault(String id, String reason) {
-    return modify(Element.of("node_state", "id", id, NodeState.FAULT, reason));
+    return modify(Element.of(NodeState.TAG, "id", id, NodeState.FAULT, reason));
   }
 
   /** Records in the DC's state why its round has begun no term, unless the CIB has that. */
   static Optional<CibEdit> obstacle(Cib cib, String id, NodeName dc, Optional<Obstacle> obstacle) {
     Element wanted =
         Element.of(
-            "node_state",
+            NodeState.TAG,
             "id",
             id,
             NodeState.OBSTACLE,
             obstacle.map(Obstacle::reason).orElse(""),
             NodeState.REMEDY,
             obstacle.map(Obstacle::remedy).orElse(""));
-    Element state = cib.nodeState(dc).orElse(Element.of("node_state"));
+    Element state = cib.nodeState(dc).orElse(Element.of(NodeState.TAG));
     boolean known =
         Stream.of(NodeState.OBSTACLE, NodeState.REMEDY)
             .allMatch(name -> state.attribute(name, "").equals(wanted.attribute(name, "")));
@@ -136,7 +136,7 @@ final class NodeStates {
 
   private static Element.Builder base(
       String id, NodeName node, String reachable, String crmd, String join) {
-    return Element.builder("node_state")
+    return Element.builder(NodeState.TAG)
         .attribute("id", id)
         .attribute("uname", node.value())
         .attribute("in_ccm", reachable)

@@ -10,6 +10,7 @@ import io.systole.cib.edit.CibEdit;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
     Element up =
         state.with("in_ccm", "true").with("node_fenced", "0").with(HOST, ids.self().value());
     return switch (new OperationRecord(done.get()).task()) {
-      // Anything may have happened there, so all is probed again.
+      // Anything may have happened on the node, so each resource is probed again.
       case START ->
           ImmutableList.<CibEdit>builder()
               .add(modify(up.with(STARTED_BY, done.get().attribute("transition-key", ""))))
@@ -150,7 +151,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         .toList();
   }
 
-  /** Monitors and pending entries end with their executor. The scheduler orders what is missing. */
+  /** Removes monitors and pending entries: they end with their executor, and are planned again. */
   private List<CibEdit> ceased(NodeName node) {
     return SeenResult.of(node, cib.nodeState(node)).stream()
         .map(SeenResult::operation)
@@ -159,7 +160,9 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         .toList();
   }
 
-  /** The stop after a hand-over changes nothing, also if no other host has connected. */
+  /**
+   * Marks the node as down. The stop after a hand-over does not, even before the new host connects.
+   */
   private ImmutableList<CibEdit> disconnected(NodeName node, Consumer<StatusEffect> effects) {
     if (!isHost(node) || hasHandedOver(node)) {
       return ImmutableList.of();
@@ -172,7 +175,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
     return Optional.ofNullable(SeenResult.resources(cib.nodeState(ids.self())).get(node.value()))
         .flatMap(RemoteNodeWriter::last)
         .map(OperationRecord::new)
-        .filter(last -> last.operation().equals("migrate_to") && last.rc() == 0)
+        .filter(last -> last.task() == Task.MIGRATE_TO && last.rc() == 0)
         .isPresent();
   }
 
@@ -192,7 +195,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         .map(NodeName::new);
   }
 
-  /** The entry of what was last done once with a resource. */
+  /** The entry of a resource's last non-recurring operation. */
   static Optional<Element> last(Element resource) {
     return resource.children().stream()
         .filter(entry -> entry.id().equals(resource.id() + "_last_0"))
@@ -207,7 +210,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
 
   Element state(NodeName node) {
     return Element.of(
-        "node_state", "id", ids.of(cib, node), "uname", node.value(), "remote_node", "true");
+        NodeState.TAG, "id", ids.of(cib, node), "uname", node.value(), "remote_node", "true");
   }
 
   static CibEdit modify(Element state) {

@@ -9,6 +9,7 @@ import io.systole.cib.NodeState;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.options.AttributeSets;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.options.SetKind;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.nodes.Standing;
@@ -34,7 +35,7 @@ final class RoundRecord {
     return inSet(BOOTSTRAP, ClusterOption.HAVE_WATCHDOG, Boolean.toString(any));
   }
 
-  /** Where the cluster's own options go. No set is added while one without a rule exists. */
+  /** The id of the set for the cluster's own options. An existing set without a rule is reused. */
   private static String ownSet(Cib cib) {
     ImmutableList<String> sets =
         AttributeSets.unconditional(cib.section(CibSection.CRM_CONFIG), SetKind.CLUSTER_OPTIONS);
@@ -43,12 +44,12 @@ final class RoundRecord {
 
   private static Element inSet(String set, ClusterOption option, String value) {
     return Element.of("cluster_property_set", "id", set)
-        .plus(
-            Element.of(
-                "nvpair", "id", set + "-" + option.word(), "name", option.word(), "value", value));
+        .plus(NvPair.of(set + "-" + option.word(), option.word(), value));
   }
 
-  /** The edit that makes an option true. A name that the cluster has is the administrator's. */
+  /**
+   * The edit that gives an option this value. An existing {@code cluster-name} is never changed.
+   */
   private static Optional<CibEdit> fact(Cib cib, ClusterOption option, String value) {
     Optional<Element> pair =
         cib.section(CibSection.CRM_CONFIG)
@@ -106,7 +107,7 @@ final class RoundRecord {
       edits.addAll(NodeListing.withoutOtherStates(cib, node, id));
       edits.addAll(state(cib, id, node, requireNonNull(standings.get(node))));
     }
-    for (Element state : cib.status().children("node_state")) {
+    for (Element state : cib.status().children(NodeState.TAG)) {
       NodeStates.name(state)
           // A member may have taken the state over, under its own name.
           .filter(_ -> !taken.contains(state.id()))

@@ -3,6 +3,8 @@ package io.systole.protocol.status;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import io.systole.cib.history.Intent;
+import io.systole.cib.history.OperationRecord;
+import io.systole.kernel.Task;
 import io.systole.protocol.executor.LocalClaim;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -62,7 +64,7 @@ final class ShutdownLockWriter {
   private static boolean foundNothing(Element result) {
     return RemoteNodeWriter.last(result)
         .filter(entry ->
-            entry.attribute("operation", "").equals("monitor")
+            new OperationRecord(entry).task() == Task.MONITOR
                 && entry.attribute("rc-code", "").equals("7"))
         .isPresent();
   }
@@ -70,7 +72,7 @@ final class ShutdownLockWriter {
   private static boolean runs(Element result) {
     return result.children("lrm_rsc_op").stream()
         .anyMatch(operation ->
-            operation.attribute("operation", "").equals("start")
+            new OperationRecord(operation).task() == Task.START
                 && operation.attribute("rc-code", "").equals("0")
                 && operation.id().equals(result.id() + "_last_0"));
   }

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Whether a history shows that nothing runs on a node. In doubt it does not. */
+/** Whether a history shows that nothing runs on a node. An unclear history does not show that. */
 final class StoppedResources {
   private static final String DISCOVERY = "resource-discovery";
 
@@ -126,9 +126,9 @@ final class StoppedResources {
 
   private static boolean showsStopped(Element entry) {
     String result = entry.attribute("rc-code", "");
-    return switch (entry.attribute("operation", "")) {
-      case "stop" -> result.equals("0");
-      case "monitor" -> NOTHING_FOUND.contains(result);
+    return switch (new OperationRecord(entry).task()) {
+      case STOP -> result.equals("0");
+      case MONITOR -> NOTHING_FOUND.contains(result);
       default -> false;
     };
   }

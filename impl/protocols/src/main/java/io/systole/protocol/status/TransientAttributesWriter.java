@@ -8,6 +8,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.cib.edit.CibEdit;
+import io.systole.cib.options.NvPair;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.List;
@@ -39,8 +40,7 @@ final class TransientAttributesWriter {
   static Set<NodeName> remoteWithAttributes(Cib cib, Set<NodeName> wanted) {
     Set<NodeName> nodes = new TreeSet<>();
     Stream.concat(
-            cib.status().children().stream()
-                .filter(s -> s.child("transient_attributes").isPresent()),
+            cib.status().children().stream().filter(s -> s.child(NodeState.TRANSIENT).isPresent()),
             wanted.stream().flatMap(node -> cib.nodeState(node).stream()))
         .map(NodeState::new)
         .filter(NodeState::isRemote)
@@ -57,15 +57,16 @@ final class TransientAttributesWriter {
     Set<String> right = new TreeSet<>();
     Set<String> wrong = new TreeSet<>();
     for (Element set : sets(state)) {
-      for (Element pair : set.children("nvpair")) {
-        String name = UtilizationAttributes.inSet(set.name(), pair.attribute("name", ""));
-        if (pair.attribute("value", "").equals(wanted.get(name))) {
+      for (NvPair pair : NvPair.in(set)) {
+        String name = UtilizationAttributes.inSet(set.name(), pair.name());
+        if (pair.value().equals(wanted.get(name))) {
           right.add(name);
-        } else if (wanted.containsKey(name) && pair.id().equals(pairId(id, name))) {
+        } else if (wanted.containsKey(name) && pair.element().id().equals(pairId(id, name))) {
           wrong.add(name);
         } else {
           // A pair that a command has written has another id, so no merge would replace it.
-          edits.add(new CibEdit.Delete("status", Element.of("nvpair", "id", pair.id())));
+          edits.add(
+              new CibEdit.Delete("status", Element.of(NvPair.TAG, "id", pair.element().id())));
         }
       }
     }
@@ -80,7 +81,7 @@ final class TransientAttributesWriter {
   /** The first set of attributes, and the first of utilization. */
   private static List<Element> sets(Optional<Element> state) {
     return Stream.of("instance_attributes", "utilization")
-        .flatMap(set -> state.flatMap(it -> it.at("transient_attributes", set)).stream())
+        .flatMap(set -> state.flatMap(it -> it.at(NodeState.TRANSIENT, set)).stream())
         .toList();
   }
 
@@ -92,11 +93,11 @@ final class TransientAttributesWriter {
       sets.computeIfAbsent(
               UtilizationAttributes.set(attribute),
               set -> Element.builder(set).attribute("id", setId))
-          .child(Element.of("nvpair", "id", pairId(id, attribute), "name", name, "value", value));
+          .child(NvPair.of(pairId(id, attribute), name, value));
     });
-    Element.Builder all = Element.builder("transient_attributes").attribute("id", id);
+    Element.Builder all = Element.builder(NodeState.TRANSIENT).attribute("id", id);
     sets.values().forEach(set -> all.child(set.build()));
-    return Element.of("node_state", "id", id, "uname", node.value()).plus(all.build());
+    return Element.of(NodeState.TAG, "id", id, "uname", node.value()).plus(all.build());
   }
 
   static String pairId(String id, String attribute) {

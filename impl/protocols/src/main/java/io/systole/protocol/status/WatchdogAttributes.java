@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import io.systole.cib.CibSection;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.options.WatchdogWait;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
@@ -89,8 +90,7 @@ final class WatchdogAttributes {
   }
 
   private static CibEdit record(String id, NodeName node, String name, String value) {
-    Element pair =
-        Element.of("nvpair", "id", "nodes-" + id + "-" + name, "name", name, "value", value);
+    Element pair = NvPair.of("nodes-" + id + "-" + name, name, value);
     return new CibEdit.Modify(
         "nodes",
         Element.of("node", "id", id, "uname", node.value())
@@ -103,11 +103,9 @@ final class WatchdogAttributes {
     TreeMap<NodeName, String> recorded = new TreeMap<>();
     for (Element node : status.cib().section(CibSection.NODES).children("node")) {
       node.children("instance_attributes").stream()
-          .flatMap(set -> set.children("nvpair").stream())
-          .filter(pair -> pair.attribute("name", "").equals(name))
+          .flatMap(set -> NvPair.named(set, name).stream())
           .findFirst()
-          .ifPresent(pair ->
-              recorded.put(new NodeName(node.attribute("uname", "")), pair.attribute("value", "")));
+          .ifPresent(pair -> recorded.put(new NodeName(node.attribute("uname", "")), pair.value()));
     }
     return ImmutableSortedMap.copyOf(recorded);
   }

@@ -1,6 +1,7 @@
 package io.systole.protocol.watchdog;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.kernel.View;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param orderedBy a peer that fences this node, and may be too old to send a reset
  * @param boots of the other nodes, as seen since this node has quorum
  */
+@RecordBuilder
 public record WatchdogState(
     NodeName self,
     String boot,
@@ -22,7 +24,8 @@ public record WatchdogState(
     boolean revoked,
     Optional<NodeName> orderedBy,
     ImmutableSortedMap<NodeName, String> boots,
-    ImmutableSortedMap<Long, Wait> waits) {
+    ImmutableSortedMap<Long, Wait> waits)
+    implements WatchdogStateBuilder.With {
 
   /**
    * An order to fence a node.
@@ -73,19 +76,15 @@ public record WatchdogState(
   }
 
   WatchdogState in(View newView) {
-    return new WatchdogState(self, boot, Optional.of(newView), revoked, orderedBy, boots, waits);
+    return withView(Optional.of(newView));
   }
 
   WatchdogState revoke() {
-    return new WatchdogState(self, boot, view, true, orderedBy, boots, waits);
+    return withRevoked(true);
   }
 
   WatchdogState withOrder(Optional<NodeName> executor) {
-    return new WatchdogState(self, boot, view, revoked, executor, boots, waits);
-  }
-
-  WatchdogState withBoots(ImmutableSortedMap<NodeName, String> newBoots) {
-    return new WatchdogState(self, boot, view, revoked, orderedBy, newBoots, waits);
+    return withOrderedBy(executor);
   }
 
   WatchdogState with(Wait wait) {
@@ -94,9 +93,5 @@ public record WatchdogState(
 
   WatchdogState without(Wait wait) {
     return withWaits(SortedCollections.without(waits, wait.number()));
-  }
-
-  private WatchdogState withWaits(ImmutableSortedMap<Long, Wait> newWaits) {
-    return new WatchdogState(self, boot, view, revoked, orderedBy, boots, newWaits);
   }
 }

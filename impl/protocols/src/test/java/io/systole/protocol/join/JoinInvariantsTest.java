@@ -183,6 +183,7 @@ class JoinInvariantsTest {
 
   @Test
   void whoeverIsConfirmedWasOfferedAPlace() {
-    assertBroken(JoinState.initial(A).at(MemberPhase.CONFIRMED), "ConfirmedMemberWasOffered");
+    assertBroken(
+        JoinState.initial(A).withPhase(MemberPhase.CONFIRMED), "ConfirmedMemberWasOffered");
   }
 }

@@ -46,7 +46,7 @@ class VoteConditionsTest {
             .withTerm(Optional.of(new VoteLedger.Term(TERM, nodes("12"), true)));
 
     assertTrue(returnsVote(ledger));
-    assertFalse(returnsVote(ledger.asLeaving()));
+    assertFalse(returnsVote(ledger.withLeaving(true)));
     assertFalse(returnsVote(ledger.withStorage(Optional.empty(), false)));
   }
 

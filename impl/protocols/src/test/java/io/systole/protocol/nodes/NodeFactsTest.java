@@ -40,7 +40,7 @@ class NodeFactsTest {
   void aNodeStaysOffAfterMoreThanTwiceTheLimit(int fencings, boolean off) {
     View view = new View(new ViewId(1, node(1)), ROUND.members(), ROUND.working(), 2, true);
     FencingPolicy policy = FencingPolicy.of(OptionValues.of(Map.of("fencing-hold-limit", "3")));
-    NodeTracker tracker = NodeTracker.NONE.fencedLately(ImmutableSortedMap.of(node(2), fencings));
+    NodeTracker tracker = NodeTracker.NONE.withRecent(ImmutableSortedMap.of(node(2), fencings));
 
     assertEquals(
         off,
