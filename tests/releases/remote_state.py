@@ -89,8 +89,8 @@ def make(cluster: Cluster, archive: Path) -> None:
                  lambda: cluster.has_ended(NODE) and cluster.has_ended(REMOTE))
     (cluster.folder / "expected.json").write_text(json.dumps(expected), encoding="utf-8")
     with tarfile.open(archive, "w:gz") as packed:
-        for name in ("expected.json", f"{NODE}/state", f"{REMOTE}/state"):
-            packed.add(cluster.folder / name, name)
+        for path in (cluster.folder / "expected.json", *sorted(cluster.folder.glob("*/state"))):
+            packed.add(path, path.relative_to(cluster.folder))
 
 
 def comparisons(cluster: Cluster, archive: Path) -> Iterator[Comparison]:
