@@ -71,7 +71,7 @@ public final class LoginRules {
   /** Reserves a slot for a new connection; empty if its origin has reached the limit. */
   public synchronized Optional<Place> connected(InetAddress from) {
     InetAddress network = network(from);
-    Address address = addresses.computeIfAbsent(network, _ -> new Address());
+    Address address = addresses.getOrDefault(network, new Address());
     Origin origin =
         from.isLoopbackAddress() ? Origin.LOCAL : address.known ? Origin.KNOWN : Origin.OTHER;
     int others = logins.getOrDefault(origin, 0);
@@ -80,6 +80,7 @@ public final class LoginRules {
     }
     logins.put(origin, others + 1);
     address.connections++;
+    addresses.put(network, address);
     forgetOldest();
     return Optional.of(new Place(address, origin));
   }
