@@ -19,7 +19,9 @@ final class NextBuild {
   private final Supplier<ImmutableList<String>> command;
   private Optional<ProcessReplacement> succession = Optional.empty();
 
-  /** @param command the command line that starts the next build, with all arguments */
+  /**
+   * @param command the command line that starts the next build, with all arguments
+   */
   NextBuild(Supplier<ImmutableList<String>> command) {
     this.command = command;
   }

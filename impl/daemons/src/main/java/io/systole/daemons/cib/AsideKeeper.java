@@ -25,7 +25,9 @@ final class AsideKeeper {
   private final Runnable changed;
   private ImmutableList<String> names;
 
-  /** @param changed runs on the loop after {@link #names} has been read again */
+  /**
+   * @param changed runs on the loop after {@link #names} has been read again
+   */
   AsideKeeper(RoleContext context, AsideStore store, Platform.Worker thread, Runnable changed)
       throws RoleException {
     this.context = context;

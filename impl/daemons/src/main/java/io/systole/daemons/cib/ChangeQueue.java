@@ -76,7 +76,9 @@ final class ChangeQueue {
     void answer(IpcRequest request, EditResult result);
   }
 
-  /** @param tries how often the change has been proposed */
+  /**
+   * @param tries how often the change has been proposed
+   */
   private record Waiting(IpcRequest request, CibChange change, int tries) {}
 
   /** A change as it is proposed, and its effect on the configuration. */
@@ -84,7 +86,9 @@ final class ChangeQueue {
 
   private record Proposed(long number, Waiting what) {}
 
-  /** @param replica supplies the current state of the replica */
+  /**
+   * @param replica supplies the current state of the replica
+   */
   ChangeQueue(Supplier<CibState> replica, LongSupplier nowMillis, Proposer proposer) {
     this.nowMillis = nowMillis;
     this.replica = replica;

@@ -48,7 +48,9 @@ final class StoreTransfers {
 
   private record Pending<T>(T state, Duration since) {}
 
-  /** @param maxBytes the size limit of the store, which a restore must respect */
+  /**
+   * @param maxBytes the size limit of the store, which a restore must respect
+   */
   StoreTransfers(long maxBytes) {
     this.maxBytes = maxBytes;
   }

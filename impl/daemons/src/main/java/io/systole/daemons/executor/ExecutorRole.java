@@ -74,7 +74,9 @@ public final class ExecutorRole implements Role {
     this(RemoteAgents::new);
   }
 
-  /** @param connections creates the connections to remote nodes */
+  /**
+   * @param connections creates the connections to remote nodes
+   */
   public ExecutorRole(Supplier<RemoteConnection> connections) {
     this.connections = connections;
   }

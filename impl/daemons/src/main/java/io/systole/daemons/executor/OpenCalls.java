@@ -25,7 +25,9 @@ final class OpenCalls {
   private final String prefix;
   private final long incarnation;
 
-  /** @param prefix the start of each mark; see {@link Operations#markPrefix} */
+  /**
+   * @param prefix the start of each mark; see {@link Operations#markPrefix}
+   */
   OpenCalls(Disk disk, Path folder, String prefix, long incarnation) {
     this.disk = disk;
     this.folder = folder;

@@ -45,7 +45,9 @@ public final class RemoteExecutorRole implements Role {
     ServerSocket bind(int port, int backlog, InetAddress address) throws IOException;
   }
 
-  /** @param ended runs when the process may end */
+  /**
+   * @param ended runs when the process may end
+   */
   public RemoteExecutorRole(Runnable ended) {
     this(ended, ServerSocket::new);
   }

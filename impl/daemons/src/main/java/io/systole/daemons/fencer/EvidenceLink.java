@@ -66,7 +66,9 @@ final class EvidenceLink {
     worker.execute(() -> group.ifPresent(joined -> joined.multicast(message)));
   }
 
-  /** @param ended receives the reason if the engine refuses to expel the nodes */
+  /**
+   * @param ended receives the reason if the engine refuses to expel the nodes
+   */
   void expel(View view, ImmutableSortedSet<NodeName> lost, Consumer<Optional<String>> ended) {
     worker.execute(() -> {
       try {

@@ -26,7 +26,9 @@ final class Patience {
     this.engine = engine;
   }
 
-  /** @param begun runs when the engine has raised the time; not if the engine refuses */
+  /**
+   * @param begun runs when the engine has raised the time; not if the engine refuses
+   */
   void begin(Runnable begun) {
     endLater();
     engine.setPatient(true, begun, () -> {});

@@ -99,7 +99,9 @@ final class MessagingMessages {
     return stay.on(viewBuilder(VIEW, view)).build();
   }
 
-  /** @param strangers the nodes that recently tried to join and are not members */
+  /**
+   * @param strangers the nodes that recently tried to join and are not members
+   */
   static Element state(NodeName self, Optional<View> view, Set<String> strangers) {
     Element.Builder state =
         view.map(known -> viewBuilder(STATE, known)).orElseGet(() -> Element.builder(STATE));

@@ -31,7 +31,9 @@ final class PacemakerGateway {
   private final OlderVersions versions;
   private final PacemakerSubscription subscription;
 
-  /** @param manager receives each request, and may answer it on any thread */
+  /**
+   * @param manager receives each request, and may answer it on any thread
+   */
   PacemakerGateway(
       Peer peer,
       Consumer<IpcRequest> manager,

@@ -2,6 +2,7 @@ package io.systole.daemons.remote;
 
 import io.systole.cib.edit.EditFault;
 import io.systole.ipc.IpcError;
+import java.util.List;
 
 /** The result code of a command in Pacemaker: a negated errno, or from 201 Pacemaker's own. */
 enum PacemakerStatus {
@@ -42,7 +43,7 @@ enum PacemakerStatus {
     return switch (code) {
       case "permission-denied" -> DENIED;
       case "no-quorum", "awaits-fencing", "not-synchronised" -> NO_QUORUM;
-      case "unknown-outcome", "storage-full" -> TIMED_OUT;
+      case "unknown-outcome" -> TIMED_OUT;
       case "bad-request" -> INVALID;
       case "unknown-request" -> NOT_SUPPORTED;
       default -> FAILED;
@@ -50,7 +51,7 @@ enum PacemakerStatus {
   }
 
   private static PacemakerStatus of(EditFault fault, PacemakerCommand command) {
-    boolean patch = command.operation().equals("cib_apply_diff");
+    boolean patch = List.of("cib_apply_diff", "cib_patch").contains(command.operation());
     return switch (fault) {
       case MISSING -> patch ? BAD_PATCH : NOT_THERE;
       case EXISTS -> ALREADY_THERE;

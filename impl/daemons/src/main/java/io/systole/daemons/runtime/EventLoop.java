@@ -52,7 +52,9 @@ public final class EventLoop implements Executor {
     void stop();
   }
 
-  /** @param failed receives the exceptions that events throw, on the loop */
+  /**
+   * @param failed receives the exceptions that events throw, on the loop
+   */
   public EventLoop(String name, Driver driver, Consumer<Throwable> failed) {
     this.name = name;
     this.driver = driver;

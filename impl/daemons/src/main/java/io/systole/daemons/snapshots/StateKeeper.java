@@ -40,12 +40,16 @@ public final class StateKeeper implements AutoCloseable {
   /** For the writer's thread alone. */
   private Optional<Kept> last = Optional.empty();
 
-  /** @param dc the DC that this node had at the time of the change */
+  /**
+   * @param dc the DC that this node had at the time of the change
+   */
   private record Change(Cib cib, Optional<NodeName> dc, long millis, Duration elapsed) {}
 
   private record Kept(Digest essence, Duration elapsed) {}
 
-  /** @param dc supplies the DC that this node has joined; without a DC, the CIB may be stale */
+  /**
+   * @param dc supplies the DC that this node has joined; without a DC, the CIB may be stale
+   */
   public StateKeeper(RoleContext context, Supplier<Optional<NodeName>> dc) {
     this.context = context;
     this.dc = dc;

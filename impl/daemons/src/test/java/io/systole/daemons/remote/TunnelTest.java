@@ -94,6 +94,22 @@ final class TunnelTest {
     assertEquals("0", tools.own().attribute("remote-tls-port", ""));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"cib_apply_diff", "cib_patch"})
+  void aPatchOfAMissingElementIsABadPatch(String operation) throws Exception {
+    Element diff =
+        Xml.parse(
+"""
+<diff format='2'>
+<change operation='modify' path="/cib/configuration/resources/primitive[@id='absent']">
+<change-list><change-attr name='type' operation='set' value='x'/></change-list>
+<change-result><primitive id='absent' type='x'/></change-result>
+</change></diff>
+""");
+
+    assertEquals(PacemakerStatus.BAD_PATCH.code(), tools.write(operation, "", 0, diff));
+  }
+
   @Test
   void aWholeCibReplacesOnlyTheNamedSection() throws Exception {
     Element cib =
