@@ -34,5 +34,10 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-conformance</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 </project>

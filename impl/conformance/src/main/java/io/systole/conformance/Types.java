@@ -9,34 +9,34 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reflection on Java types, for the reader of traces and the writer of their schemas. */
-final class Types {
+public final class Types {
 
   private static final ImmutableSet<Type> NUMBERS =
       ImmutableSet.of(int.class, long.class, Integer.class, Long.class);
 
   private Types() {}
 
-  static Class<?> raw(Type type) {
+  public static Class<?> raw(Type type) {
     return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
   }
 
-  static Type at(Type generic, int index) {
+  public static Type at(Type generic, int index) {
     return ((ParameterizedType) generic).getActualTypeArguments()[index];
   }
 
-  static boolean isNumber(Type type) {
+  public static boolean isNumber(Type type) {
     return NUMBERS.contains(type);
   }
 
   /** The records and enums of a sealed interface, at any depth. */
-  static List<Class<?>> variants(Class<?> type) {
+  public static List<Class<?>> variants(Class<?> type) {
     return type.isRecord() || type.isEnum()
         ? List.of(type)
         : Stream.of(type.getPermittedSubclasses()).flatMap(one -> variants(one).stream()).toList();
   }
 
   /** Whether a record is written as its one component. */
-  static boolean isWrapper(Class<?> type) {
+  public static boolean isWrapper(Class<?> type) {
     RecordComponent[] components = type.getRecordComponents();
     return components.length == 1
         && components[0].getName().equals("value")
@@ -49,7 +49,7 @@ final class Types {
    * @throws IllegalArgumentException if it refuses these values
    */
   @SuppressForbidden("some parts of states are records of their packages alone")
-  static Object make(Class<?> type, Object[] values) {
+  public static Object make(Class<?> type, Object[] values) {
     try {
       var constructor =
           type.getDeclaredConstructor(

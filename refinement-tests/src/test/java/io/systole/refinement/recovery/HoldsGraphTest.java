@@ -8,6 +8,7 @@ import com.google.common.graph.Traverser;
 import io.systole.cib.history.Duty;
 import io.systole.conformance.graph.StateGraph;
 import io.systole.conformance.tla.Tla;
+import io.systole.kernel.Task;
 import io.systole.refinement.checked.TlcGraphs;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.scheduler.LivePlan;
@@ -98,7 +99,7 @@ class HoldsGraphTest {
 
   private static boolean starts(Plan plan) {
     return plan.cluster().resources().stream()
-        .anyMatch(one -> one.isPrimitive() && plan.ordered().isPlanned(one, "start"));
+        .anyMatch(one -> one.isPrimitive() && plan.ordered().isPlanned(one, Task.START));
   }
 
   private static Element cib(Function<String, Tla> value) throws XmlException {

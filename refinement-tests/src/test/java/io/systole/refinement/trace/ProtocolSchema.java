@@ -2,9 +2,9 @@ package io.systole.refinement.trace;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.conformance.Protocol;
-import io.systole.conformance.RecordSchema;
 import io.systole.conformance.Types;
 import io.systole.kernel.trace.Canonical;
+import io.systole.testing.RecordSchema;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Process groups, which every node computes identically from the agreed order of the messages among
  * the nodes.
  *
- * <b>State transfer.</b> A new node view begins with an announcement from every node: its
+ * <p><b>State transfer.</b> A new node view begins with an announcement from every node: its
  * incarnation, its quorum settings, and the groups of its processes. Until all announcements have
  * arrived, nothing is delivered and outgoing messages wait. The last announcement is the same
  * message on every node, because the order is agreed. At that point all nodes know the same
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #MAX_CHANGES_A_VIEW} plus a count, so it grows. Its creator is the creator of the node
  * view.
  *
- * <b>Messages count in the view in which they were sent.</b> A message is delivered in the node
+ * <p><b>Messages count in the view in which they were sent.</b> A message is delivered in the node
  * view in which it was multicast, or not at all. So if a sender has not received its own message
  * before the first group view of the next node view, no node in that view will receive the message
  * any more. Only a node left behind in the old view, perhaps paused, still may. An engine reports a
@@ -54,9 +54,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The guarantees are specified in {@code spec/messaging/Messaging.tla}, and this machine
  * implements {@code spec/messaging/MessagingNode.tla}.
  *
- * <b>Restarts.</b> A node or process that left and returned between two views is first reported as
- * gone, in an extra view with this node as its creator and the count 0. A restarted node does not
- * count for the quorum of that extra view either.
+ * <p><b>Restarts.</b> A node or process that left and returned between two views is first reported
+ * as gone, in an extra view with this node as its creator and the count 0. A restarted node does
+ * not count for the quorum of that extra view either.
  */
 public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEffect> {
 

@@ -17,7 +17,5 @@ public enum RingGroupRefusal implements Refusal {
   /** This process has not yet received the group's state. */
   UNSETTLED,
   /** This process is not waiting for the group's state. */
-  NOT_ASKING,
-  /** Too many messages are waiting. */
-  FULL
+  NOT_ASKING
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.Plans;
 import io.systole.scheduler.state.ClusterState;
@@ -67,7 +68,7 @@ class ActionTableTest {
 
   @Test
   void aKeyOfItsOwnIsNeitherLostNorHandedOn() {
-    Action.Name own = new Action.Name(resource, "start", 0, "own");
+    Action.Name own = new Action.Name(resource, Task.START, 0, "own");
 
     assertEquals("own", start.sharedWith(own).key());
     assertEquals("r_start_0", own.sharedWith(start).key());

@@ -1,9 +1,10 @@
-package io.systole.conformance;
+package io.systole.testing;
 
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Primitives;
+import io.systole.conformance.Types;
 import io.systole.kernel.OmittedIfEmpty;
 import io.systole.kernel.trace.Canonical;
 import io.systole.protocol.transition.ActionStatuses;
@@ -43,7 +44,7 @@ public final class RecordSchema {
         .collect(Collectors.joining(",\n", "\"$defs\":{\n", "\n}"));
   }
 
-  void define(String name, Object schema) {
+  public void define(String name, Object schema) {
     definitions.put(name, schema);
   }
 
@@ -109,7 +110,7 @@ public final class RecordSchema {
         : fields(type, Stream.of(type.getInterfaces()).anyMatch(Class::isSealed));
   }
 
-  Object fields(Class<?> type, boolean variant) {
+  public Object fields(Class<?> type, boolean variant) {
     Map<String, Object> fields = new LinkedHashMap<>();
     if (variant) {
       fields.put("type", ImmutableMap.of("const", type.getSimpleName()));
@@ -124,7 +125,7 @@ public final class RecordSchema {
     return properties(fields, required);
   }
 
-  static Object properties(Map<String, ?> fields) {
+  public static Object properties(Map<String, ?> fields) {
     return properties(fields, fields.keySet());
   }
 
