@@ -38,6 +38,7 @@
     <module>impl/testing/nodes</module>
     <module>impl/client</module>
     <module>impl/admin</module>
+    <module>impl/setup</module>
     <module>impl/console</module>
     <module>impl/tools</module>
     <module>impl/demo</module>

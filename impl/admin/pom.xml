@@ -43,11 +43,6 @@
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
-      <artifactId>systole-coordination</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.systole</groupId>
       <artifactId>systole-node</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -62,6 +62,11 @@
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
+      <artifactId>systole-setup</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
       <artifactId>systole-console</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -10,7 +10,7 @@ import com.google.common.collect.Multiset;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Page;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.console.Console;
 import io.systole.console.Settings;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
-import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.WaitForIdle;
 import io.systole.demo.local.AgentLog;
 import io.systole.demo.local.DemoCib;
 import io.systole.demo.local.LocalCluster;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
-import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.WaitForIdle;
 import io.systole.xml.Element;
 import java.util.Collections;
 import java.util.List;

@@ -10,11 +10,14 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.systole.admin.catalog.QuestionServer;
+import io.systole.admin.view.CibQuestion;
 import io.systole.cib.options.ClusterOption;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerMessage;
@@ -26,10 +29,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,7 +65,9 @@ class ArchitectureTest {
 
   /** The table of ARCHITECTURE.md; a module's package, and what it knows beside itself. */
   private static final ImmutableList<String> BELOW_TOOLS =
-      below("console", below("admin", below("conformance", below("daemons", BELOW_DAEMONS))));
+      below(
+          "console",
+          below("setup", below("admin", below("conformance", below("daemons", BELOW_DAEMONS)))));
 
   private static final ImmutableMap<String, ImmutableList<String>> KNOWN =
       ImmutableMap.<String, ImmutableList<String>>builder()
@@ -100,9 +107,23 @@ class ArchitectureTest {
                   "cluster",
                   "ipc",
                   "agents",
+                  "node"))
+          .put(
+              "setup",
+              ImmutableList.of(
+                  "kernel",
+                  "posix",
+                  "xml",
+                  "cib",
+                  "scheduler",
+                  "protocol",
+                  "cluster",
+                  "ipc",
+                  "agents",
                   "remote",
                   "coordination",
-                  "node"))
+                  "node",
+                  "admin"))
           .put(
               "console",
               ImmutableList.of(
@@ -233,6 +254,49 @@ class ArchitectureTest {
   @Test
   void adminNeitherPrintsNorParsesCommandLines() {
     Rules.hasNoUserInterface(HOUSE + ".admin").check(HOUSE_CLASSES);
+    Rules.hasNoUserInterface(HOUSE + ".setup").check(HOUSE_CLASSES);
+  }
+
+  /** The packages below {@code admin}, the lowest layer first. */
+  private static final ImmutableList<String> ADMIN_LAYERS =
+      ImmutableList.of(
+          "advice agents attributes cib documents json rules settings validation verify view",
+          "access shell",
+          "failover pictures plan progress simulate snapshots status store timeline",
+          "actions change edits file listing nodes options secrets",
+          "catalog checks incidents metrics past problems rehearse why");
+
+  @Test
+  void aPackageOfAdminKnowsNoHigherLayer() {
+    for (JavaClass type : HOUSE_CLASSES) {
+      if (Rules.isIn(type, HOUSE + ".admin")) {
+        for (Dependency use : type.getDirectDependenciesFromSelf()) {
+          assertTrue(adminLayer(use.getTargetClass()) <= adminLayer(type), use::getDescription);
+        }
+      }
+    }
+  }
+
+  /** Classes outside the layers, such as those of other modules, are below all layers. */
+  private static int adminLayer(JavaClass type) {
+    String prefix = HOUSE + ".admin.";
+    if (!type.getPackageName().startsWith(prefix)) {
+      return -1;
+    }
+    String name = type.getPackageName().substring(prefix.length());
+    return IntStream.range(0, ADMIN_LAYERS.size())
+        .filter(layer -> List.of(ADMIN_LAYERS.get(layer).split(" ", -1)).contains(name))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("admin." + name + " is in no layer"));
+  }
+
+  @Test
+  void theCibManagerKnowsEachQuestion() {
+    assertEquals(
+        HOUSE_CLASSES.get(CibQuestion.class).getAllSubclasses().stream()
+            .map(JavaClass::reflect)
+            .collect(ImmutableSet.toImmutableSet()),
+        Set.copyOf(QuestionServer.QUESTIONS));
   }
 
   /** The manual lists each class of the daemons that reads the time of day, and its purpose. */
@@ -244,7 +308,8 @@ class ArchitectureTest {
                 + "|io.systole.daemons.runtime.Platform.nowMillis"
                 + "|io.systole.daemons.controller.DaemonLink.nowSeconds");
     Pattern outside =
-        Pattern.compile("io.systole.(admin|console|tools|demo|testing|simulation|refinement).*");
+        Pattern.compile(
+            "io.systole.(admin|setup|console|tools|demo|testing|simulation|refinement).*");
     Set<String> readers = new TreeSet<>();
     for (JavaClass type : HOUSE_CLASSES) {
       if (!outside.matcher(type.getName()).matches()

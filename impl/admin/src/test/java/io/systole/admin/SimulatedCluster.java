@@ -7,15 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.access.CibCodes;
+import io.systole.admin.access.Session;
+import io.systole.admin.access.Wait;
 import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.catalog.QuestionServer;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Preview;
+import io.systole.admin.cib.CibCodes;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.Running;
 import io.systole.admin.file.CommandExport;
-import io.systole.admin.plan.Forecast;
 import io.systole.admin.settings.EffectiveSettings;
-import io.systole.admin.status.Running;
+import io.systole.admin.status.WaitForIdle;
+import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.QuestionCodec;
 import io.systole.cib.Author;
 import io.systole.cib.Cib;
@@ -45,7 +50,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -210,6 +214,14 @@ public class SimulatedCluster extends Session {
   }
 
   @Override
+  public Element await(Wait wait) throws AdminException {
+    return switch (wait) {
+      case WaitForIdle.Idle idle -> idle(idle.condition(), idle.limit());
+      case WaitForIdle.Settled settled -> settled(settled.primitives(), settled.limit());
+      default -> throw new AssertionError(wait);
+    };
+  }
+
   public Element settled(Set<String> primitives, Duration limit) throws AdminException {
     return cib().query("");
   }
@@ -243,7 +255,6 @@ public class SimulatedCluster extends Session {
     return answers.build();
   }
 
-  @Override
   public Element idle(Predicate<Element> condition, Duration limit) throws AdminException {
     Element seen = cib().query("");
     assertTrue(condition.test(seen), "the wait would not end");
@@ -308,8 +319,10 @@ public class SimulatedCluster extends Session {
     }
 
     @Override
-    public Optional<Element> filteredAnswer(Supplier<Element> question) {
-      return user.map(one -> new QuestionCodec().answer(question.get(), cib, one));
+    public <R> Optional<R> askIfRestricted(CibQuestion<R> question) throws AdminException {
+      return QuestionCodec.readResult(
+          question,
+          user.map(one -> new QuestionServer().answer(QuestionCodec.write(question), cib, one)));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.systole.admin;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.io.MoreFiles;
+import io.systole.admin.access.Session;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.agents.AgentMetadata;
 import io.systole.testing.FileCluster;

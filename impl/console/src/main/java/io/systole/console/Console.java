@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.console.access.ControlSocket;
 import io.systole.console.access.LocalUsers;
 import io.systole.console.access.Logins;

@@ -7,7 +7,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.systole.admin.secrets.Redaction;
+import io.systole.admin.cib.Redaction;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ResourceList;
 import io.systole.cib.configuration.ConfigurationDiff;

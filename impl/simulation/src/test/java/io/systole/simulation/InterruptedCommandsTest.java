@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.actions.Restart;
 import io.systole.admin.actions.StopFirst;
 import io.systole.admin.actions.Switchover;
@@ -15,6 +15,7 @@ import io.systole.admin.change.Changes;
 import io.systole.admin.edits.DeleteResources;
 import io.systole.admin.edits.RenameResource;
 import io.systole.admin.nodes.NodeActions;
+import io.systole.admin.status.WaitForIdle;
 import io.systole.simulation.calls.Service;
 import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
@@ -76,7 +77,7 @@ final class InterruptedCommandsTest {
           for (Action<String> step :
               List.of(NodeActions.holdInStandby(node), NodeActions.releaseFromStandby(node))) {
             var _ = Changes.apply(session, step, Instant.now(), _ -> {});
-            Element _ = session.settled(Set.of("app", "front"), LIMIT);
+            Element _ = session.await(new WaitForIdle.Settled(Set.of("app", "front"), LIMIT));
           }
         });
         return node;

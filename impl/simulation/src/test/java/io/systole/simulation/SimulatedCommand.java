@@ -2,11 +2,12 @@ package io.systole.simulation;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
-import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.access.CibCodes;
-import io.systole.admin.access.WaitForIdle;
+import io.systole.admin.access.Session;
+import io.systole.admin.access.Wait;
 import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.cib.CibCodes;
+import io.systole.admin.status.WaitForIdle;
 import io.systole.agents.AgentSettings;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
@@ -102,7 +103,8 @@ final class SimulatedCommand extends Session implements CibAccess {
   }
 
   @Override
-  public Element settled(Set<String> primitives, Duration limit) throws AdminException {
+  public Element await(Wait wait) throws AdminException {
+    Set<String> primitives = ((WaitForIdle.Settled) wait).primitives();
     List<?> running = List.of();
     for (Duration left = LONGEST_WAIT; left.isPositive(); left = left.minus(TICK.multipliedBy(5))) {
       Element cib = query("");

@@ -3,7 +3,7 @@ package io.systole.tools;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.admin.edits.Pairs;
+import io.systole.admin.cib.Pairs;
 import io.systole.tools.Command.Usage;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,8 @@ package io.systole.tools;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
+import io.systole.admin.problems.ProgressLines;
 import io.systole.node.config.DefaultConfiguration;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,7 +69,7 @@ public final class Context extends Session {
     Context context =
         new Context(named == null ? otherwise : Path.of(named), terminal, environment, request);
     if (request.isEmpty() && (terminal.interactive() || line.hasOption(ChangeOutput.PROGRESS))) {
-      context.showProgress();
+      context.showProgress(ProgressLines::observer);
     }
     return context;
   }

@@ -1,7 +1,7 @@
 package io.systole.tools;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.tools.Command.Usage;
 import java.util.List;
 import java.util.function.Function;

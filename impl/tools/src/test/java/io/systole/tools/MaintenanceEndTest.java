@@ -2,7 +2,7 @@ package io.systole.tools;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.admin.actions.MaintenanceEnd;
+import io.systole.admin.advice.MaintenanceEnd;
 import io.systole.testing.cibs.CibBuilder;
 import io.systole.testing.cibs.Resources;
 import io.systole.xml.Element;

@@ -1,15 +1,16 @@
 package io.systole.admin.access;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.view.CibHolder;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The CIB that a command of Pacemaker works on: the cluster's, or one in a file. */
-public interface CibAccess extends CibHolder {
+public interface CibAccess {
 
   /** Names a file to work on instead of the cluster's CIB, as in all of Pacemaker's commands. */
   String FILE_VARIABLE = "CIB_file";
@@ -23,13 +24,25 @@ public interface CibAccess extends CibHolder {
   /** Answers {@code <query>}. */
   Element query(Element query) throws AdminException;
 
-  @Override
-  default Optional<Element> filteredAnswer(Supplier<Element> question) throws AdminException {
+  /** The answer to a question, as far as the caller may see it. */
+  default <R> R ask(CibQuestion<R> question) throws AdminException {
+    Optional<R> filtered = askIfRestricted(question);
+    return filtered.isPresent() ? filtered.get() : question.answer(CibView.of(query("")));
+  }
+
+  /** The same for a caller who has just read the CIB. */
+  default <R> R ask(CibQuestion<R> question, Element read) throws AdminException {
+    Optional<R> filtered = askIfRestricted(question);
+    return filtered.isPresent() ? filtered.get() : question.answer(CibView.of(read));
+  }
+
+  /** The filtered answer from the whole CIB. Empty if no access list applies to the caller. */
+  default <R> Optional<R> askIfRestricted(CibQuestion<R> question) throws AdminException {
     return Optional.empty();
   }
 
   /** The answer that a running CIB manager keeps for a question. Empty if it keeps none. */
-  default Optional<Element> keptAnswer(Supplier<Element> question) throws AdminException {
+  default <R> Optional<R> keptAnswer(CibQuestion<R> question) throws AdminException {
     return Optional.empty();
   }
 

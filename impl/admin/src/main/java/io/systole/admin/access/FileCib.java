@@ -3,7 +3,9 @@ package io.systole.admin.access;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InputFiles;
-import io.systole.admin.view.QuestionCodec;
+import io.systole.admin.cib.CibCodes;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
@@ -24,7 +26,6 @@ import io.systole.xml.XmlLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * A CIB in a file of its own, with the same answers and the same rules of change as the cluster's.
@@ -69,14 +70,16 @@ public final class FileCib implements CibAccess {
   }
 
   @Override
-  public Optional<Element> filteredAnswer(Supplier<Element> question) throws AdminException {
+  public <R> Optional<R> askIfRestricted(CibQuestion<R> question) throws AdminException {
     if (user.isEmpty()) {
       return Optional.empty();
     }
     Cib cib = read();
-    return user(Element.of("query"), cib)
-        .filter(known -> Acl.of(cib, known).isPresent())
-        .map(known -> new QuestionCodec().answer(question.get(), cib, known));
+    Optional<CibUser> restricted =
+        user(Element.of("query"), cib).filter(known -> Acl.of(cib, known).isPresent());
+    return restricted.isEmpty()
+        ? Optional.empty()
+        : Optional.of(question.answer(CibView.of(cib, restricted.get())));
   }
 
   @Override

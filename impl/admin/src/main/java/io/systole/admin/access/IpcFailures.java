@@ -2,6 +2,7 @@ package io.systole.admin.access;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.cib.CibCodes;
 import io.systole.ipc.IpcException;
 import java.nio.file.Path;
 

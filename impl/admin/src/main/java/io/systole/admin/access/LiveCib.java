@@ -1,12 +1,14 @@
 package io.systole.admin.access;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.ChangeAdvice;
-import io.systole.admin.actions.MaintenanceEnd;
+import io.systole.admin.advice.ChangeAdvice;
+import io.systole.admin.advice.MaintenanceEnd;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.QuestionCodec;
 import io.systole.node.access.CibQuestions;
 import io.systole.xml.Element;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * The CIB of the running cluster.
@@ -22,20 +24,23 @@ public record LiveCib(ClusterClient cluster, String user, ChangeAdvice advice)
   }
 
   @Override
-  public Optional<Element> filteredAnswer(Supplier<Element> question) throws AdminException {
-    return filteredAnswer(cluster, user, question);
+  public <R> Optional<R> askIfRestricted(CibQuestion<R> question) throws AdminException {
+    return askIfRestricted(cluster, user, question);
   }
 
   @Override
-  public Optional<Element> keptAnswer(Supplier<Element> question) throws AdminException {
-    return answer(cluster, user, question.get());
+  public <R> Optional<R> keptAnswer(CibQuestion<R> question) throws AdminException {
+    Element asked = QuestionCodec.write(question).with(CibQuestions.KEPT, "true");
+    return QuestionCodec.readResult(
+        question, answer(cluster, user, asked).filter(reply -> !reply.children().isEmpty()));
   }
 
-  static Optional<Element> filteredAnswer(
-      ClusterClient cluster, String user, Supplier<Element> question) throws AdminException {
+  /** The same for a caller who has only a connection. */
+  public static <R> Optional<R> askIfRestricted(
+      ClusterClient cluster, String user, CibQuestion<R> question) throws AdminException {
     return user.isEmpty() && cluster.isRoot()
         ? Optional.empty()
-        : answer(cluster, user, question.get());
+        : QuestionCodec.readResult(question, answer(cluster, user, QuestionCodec.write(question)));
   }
 
   private static Optional<Element> answer(ClusterClient cluster, String user, Element question)

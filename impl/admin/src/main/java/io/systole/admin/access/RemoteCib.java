@@ -3,6 +3,9 @@ package io.systole.admin.access;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.cib.CibCodes;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.QuestionCodec;
 import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEditCodec;
@@ -23,7 +26,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -66,11 +68,13 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
   }
 
   @Override
-  public Optional<Element> filteredAnswer(Supplier<Element> question) throws AdminException {
+  public <R> Optional<R> askIfRestricted(CibQuestion<R> question) throws AdminException {
     try (RemoteClient server = connect()) {
       logIn(server, Element.of("query"));
-      return accepted(server.call("cib_query", Optional.of(question.get())))
-          .at("cib_calldata", CibQuestions.ANSWER);
+      return QuestionCodec.readResult(
+          question,
+          accepted(server.call("cib_query", Optional.of(QuestionCodec.write(question))))
+              .at("cib_calldata", CibQuestions.ANSWER));
     } catch (IOException e) {
       throw failed(e);
     }

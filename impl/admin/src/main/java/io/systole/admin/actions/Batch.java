@@ -1,11 +1,11 @@
 package io.systole.admin.actions;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.access.SavedCib;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.ChangeStep;
 import io.systole.admin.change.Goal;
 import io.systole.admin.change.Target;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.plan.Course;
 import io.systole.admin.validation.AgentCheck;
 import io.systole.cib.CibVersion;

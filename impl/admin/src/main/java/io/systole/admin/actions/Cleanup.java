@@ -7,13 +7,12 @@ import com.google.common.collect.MultimapBuilder;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.Running;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.Hiccups;
-import io.systole.admin.status.Running;
-import io.systole.admin.view.CibQuestion;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.history.OperationRecord;
@@ -147,7 +146,7 @@ public final class Cleanup {
   /** Whether a node has to be fenced depends on options that may be hidden from the user. */
   private static List<Node> soundNodes(Target target, ClusterState cluster) throws AdminException {
     Optional<ClusterStatus> real =
-        new CibQuestion.Summary().askIfRestricted(target.session().cib());
+        target.session().cib().askIfRestricted(new ClusterStatus.Summary());
     List<Node> sound = new ArrayList<>();
     for (Node node : Iterables.filter(cluster.nodes(), Node::online)) {
       if (real.map(status -> status.nodes().get(node.name()))

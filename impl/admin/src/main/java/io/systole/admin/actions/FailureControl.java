@@ -2,9 +2,9 @@ package io.systole.admin.actions;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
-import io.systole.admin.status.Running;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.Running;
 import io.systole.cib.options.ResourceOption;
 import io.systole.cib.resources.PrimaryHold;
 import io.systole.kernel.NodeName;

@@ -2,7 +2,7 @@ package io.systole.admin.actions;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.time.ZoneOffset;

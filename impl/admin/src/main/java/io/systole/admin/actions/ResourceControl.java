@@ -4,18 +4,18 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Goal;
 import io.systole.admin.change.Target;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.Running;
 import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.ManualLocations;
 import io.systole.admin.edits.SettingWriter;
 import io.systole.admin.edits.TemporaryStop;
-import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.Step;
-import io.systole.admin.status.Running;
-import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.HiddenParts;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
@@ -80,7 +80,7 @@ public final class ResourceControl {
   public static Action<String> setMeta(String id, String name, String value) {
     return target -> {
       if (!resource(target, id).is("primitive")) {
-        var _ = new CibQuestion.Throughout(id, name, value).askIfRestricted(target.session().cib());
+        var _ = target.session().cib().askIfRestricted(new HiddenParts.Throughout(id, name, value));
       }
       Draft draft = Draft.of(target, target.cib());
       if (name.equals("target-role")) {

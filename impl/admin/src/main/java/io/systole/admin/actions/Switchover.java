@@ -5,16 +5,15 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.ChangeStep;
 import io.systole.admin.change.Expectation;
 import io.systole.admin.change.Goal;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Target;
+import io.systole.admin.cib.Running;
 import io.systole.admin.edits.TemporaryStop;
-import io.systole.admin.status.Running;
-import io.systole.admin.view.CibQuestion;
 import io.systole.cib.CibVersion;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
@@ -40,7 +39,8 @@ public record Switchover(String resource, Optional<String> node, Duration limit)
           "only a running cluster can switch a role over", "Unset CIB_file and CIB_shadow.");
     }
     Session session = target.session();
-    SwitchoverRoute route = new CibQuestion.Switch(resource, node).ask(session.cib(), target.cib());
+    SwitchoverRoute route =
+        session.cib().ask(new SwitchoverRoute.Switch(resource, node), target.cib());
     String id = route.cloneId();
     Goal goal = Goal.promoted(id, route.to());
     target.concerns(List.of(id));

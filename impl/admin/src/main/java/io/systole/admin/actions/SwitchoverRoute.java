@@ -4,15 +4,16 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multisets;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
-import io.systole.admin.access.SavedCib;
 import io.systole.admin.change.Goal;
 import io.systole.admin.change.Outcome;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.Running;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.TemporaryStop;
 import io.systole.admin.plan.Course;
-import io.systole.admin.plan.Forecast;
-import io.systole.admin.status.Running;
+import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
 import io.systole.admin.view.Visibility;
 import io.systole.cib.values.Score;
@@ -79,6 +80,21 @@ public record SwitchoverRoute(
     Draft draft = new Draft(cib, Optional.empty());
     stop.banPromotion(draft, cloneId, barred);
     return draft.cib();
+  }
+
+  /** The nodes between which a promoted role would move. */
+  public record Switch(String resource, Optional<String> node)
+      implements CibQuestion<SwitchoverRoute> {
+
+    @Override
+    public Class<SwitchoverRoute> result() {
+      return SwitchoverRoute.class;
+    }
+
+    @Override
+    public SwitchoverRoute answer(CibView view) throws AdminException {
+      return SwitchoverRoute.find(view, resource, node);
+    }
   }
 
   private static Resource promotableClone(ClusterState cluster, String id) throws AdminException {

@@ -1,7 +1,7 @@
 package io.systole.admin.attributes;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.xml.Element;

@@ -1,7 +1,6 @@
 package io.systole.admin.catalog;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.FailureControl;
 import io.systole.admin.actions.ResourceControl;
@@ -10,6 +9,7 @@ import io.systole.admin.actions.Switchover;
 import io.systole.admin.catalog.ActionField.Shape;
 import io.systole.admin.catalog.ActionField.Syntax;
 import io.systole.admin.change.Action;
+import io.systole.admin.cib.CibFragments;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.nodes.NodeFencing;

@@ -34,7 +34,7 @@ final class AccessWarnings {
     boolean on =
         isOn(after)
             || (!isOn(before)
-                && new CibQuestion.Extent().askIfRestricted(target.session().cib()).isPresent());
+                && target.session().cib().askIfRestricted(new CibQuestion.Extent()).isPresent());
     if (on && !mayEditLists(target.session().userName(), after)) {
       target.note(
           "this locks you out: "

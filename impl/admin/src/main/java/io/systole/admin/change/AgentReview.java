@@ -2,10 +2,9 @@ package io.systole.admin.change;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.validation.AgentCheck;
 import io.systole.admin.validation.Objections;
-import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
 import io.systole.node.access.CibQuestions;
 import io.systole.xml.Element;
@@ -44,13 +43,13 @@ final class AgentReview {
   /** A check that cannot be made refuses nothing: the change may be the repair. */
   private static Objections ask(Target target) throws AdminException {
     Session session = target.session();
-    CibQuestion.Validated question =
-        new CibQuestion.Validated(
+    Objections.Validated question =
+        new Objections.Validated(
             Element.of("change").withChildren(target.copy().edits()),
             Instant.now().getEpochSecond());
     Optional<Objections> filtered;
     try {
-      filtered = question.askIfRestricted(session.cib());
+      filtered = session.cib().askIfRestricted(question);
     } catch (AdminException e) {
       if (e.kind() == AdminException.Kind.NOT_ALLOWED) {
         throw e;

@@ -1,6 +1,6 @@
 package io.systole.admin.change;
 
-import io.systole.admin.status.Running;
+import io.systole.admin.cib.Running;
 import io.systole.cib.PromotionAttributes;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.state.ClusterState;

@@ -5,9 +5,8 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
-import io.systole.admin.status.Running;
-import io.systole.admin.view.CibQuestion;
+import io.systole.admin.access.Session;
+import io.systole.admin.cib.Running;
 import io.systole.admin.view.Visibility;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
@@ -69,7 +68,7 @@ public record Goal(Kind kind, String resource, String node, long instances) {
   public static ImmutableList<String> missed(List<Goal> goals, Session session, Element read)
       throws AdminException {
     Expectation expectation = new Expectation(ImmutableSet.of(), ImmutableList.copyOf(goals));
-    return new CibQuestion.Reached(expectation).ask(session.cib(), read).missed();
+    return session.cib().ask(new Outcome.Reached(expectation), read).missed();
   }
 
   /** Without the goals that would reveal where a hidden resource is. */

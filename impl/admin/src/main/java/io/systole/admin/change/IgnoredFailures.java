@@ -1,7 +1,7 @@
 package io.systole.admin.change;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.admin.view.CibView;
 import io.systole.scheduler.simulate.RevivedFailure;
 import io.systole.xml.Element;

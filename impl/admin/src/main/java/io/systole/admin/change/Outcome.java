@@ -7,10 +7,12 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
+import io.systole.admin.cib.Running;
 import io.systole.admin.status.ClusterStatus;
-import io.systole.admin.status.Running;
+import io.systole.admin.status.WaitForIdle;
 import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
 import io.systole.admin.view.Visibility;
 import io.systole.cib.ClusterOptions;
 import io.systole.cib.options.ClusterOption;
@@ -66,7 +68,7 @@ public record Outcome(
   public static Outcome await(Session session, Expectation expectation, Duration limit)
       throws AdminException {
     Stopwatch spent = Stopwatch.createStarted();
-    Element cib = session.idle(Outcome::hasFormed, limit);
+    Element cib = session.await(new WaitForIdle.Idle(Outcome::hasFormed, limit));
     List<AwaitedPromotion> awaited = AwaitedPromotion.in(Services.present(cib), expectation);
     while (!awaited.isEmpty()) {
       List<AwaitedPromotion> before = awaited;
@@ -79,9 +81,10 @@ public record Outcome(
               .orElseThrow();
       try {
         cib =
-            session.idle(
-                now -> !AwaitedPromotion.in(Services.present(now), expectation).equals(before),
-                Comparators.min(patience, limit.minus(spent.elapsed())));
+            session.await(
+                new WaitForIdle.Idle(
+                    now -> !AwaitedPromotion.in(Services.present(now), expectation).equals(before),
+                    Comparators.min(patience, limit.minus(spent.elapsed()))));
         awaited = AwaitedPromotion.in(Services.present(cib), expectation);
       } catch (AdminException e) {
         if (e.kind() != AdminException.Kind.TIMEOUT) {
@@ -89,12 +92,13 @@ public record Outcome(
         }
         // The agent has had its time. A promotion that has begun meanwhile may still end.
         cib =
-            session.idle(
-                Outcome::hasFormed, Comparators.max(LAST_LOOK, limit.minus(spent.elapsed())));
+            session.await(
+                new WaitForIdle.Idle(
+                    Outcome::hasFormed, Comparators.max(LAST_LOOK, limit.minus(spent.elapsed()))));
         awaited = List.of();
       }
     }
-    return new CibQuestion.Reached(expectation).ask(session.cib(), cib);
+    return session.cib().ask(new Reached(expectation), cib);
   }
 
   /** A cluster that lists no node yet has nothing to do. Access lists may hide the nodes. */
@@ -132,6 +136,19 @@ public record Outcome(
             .map(ClusterStatus.Failure::text)
             .collect(ImmutableList.toImmutableList()),
         Goal.missed(Goal.visible(expectation.goals(), visibility), cluster));
+  }
+
+  /** The state of the services that an action concerns. */
+  public record Reached(Expectation expectation) implements CibQuestion<Outcome> {
+    @Override
+    public Class<Outcome> result() {
+      return Outcome.class;
+    }
+
+    @Override
+    public Outcome answer(CibView view) {
+      return Outcome.of(Services.present(view.whole()), expectation, view.visibility());
+    }
   }
 
   /**

@@ -7,10 +7,10 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.plan.Course;
 import io.systole.admin.plan.Fencing;
+import io.systole.admin.plan.PlanFilter;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
-import io.systole.admin.view.PlanFilter;
 import io.systole.admin.view.Visibility;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.PendingRevert;
@@ -40,10 +40,14 @@ public final class Prediction {
             : ConfigurationDiff.between(before, after);
     return new Preview(
         difference,
-        new CibQuestion.Steps(
-                target.copy().recorded().stream().map(Prediction::stage).toList(),
-                now.getEpochSecond())
-            .ask(target.session().cib(), before),
+        target
+            .session()
+            .cib()
+            .ask(
+                new Steps(
+                    target.copy().recorded().stream().map(Prediction::stage).toList(),
+                    now.getEpochSecond()),
+                before),
         Preview.basisOf(before),
         target.steps().stream().flatMap(Prediction::sentence).collect(toImmutableList()),
         target.notes(),
@@ -116,5 +120,19 @@ public final class Prediction {
           ChangeStep.Call _ ->
           Stream.empty();
     };
+  }
+
+  /** The course of an action's steps. */
+  public record Steps(List<Stage> stages, long nowEpochSeconds)
+      implements CibQuestion<PlanPreview> {
+    @Override
+    public Class<PlanPreview> result() {
+      return PlanPreview.class;
+    }
+
+    @Override
+    public PlanPreview answer(CibView view) throws AdminException {
+      return Prediction.plan(view, stages, nowEpochSeconds);
+    }
   }
 }

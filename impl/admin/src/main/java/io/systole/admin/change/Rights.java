@@ -2,8 +2,8 @@ package io.systole.admin.change;
 
 import com.google.common.base.Splitter;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
-import io.systole.admin.access.CibCodes;
+import io.systole.admin.access.Session;
+import io.systole.admin.cib.CibCodes;
 import io.systole.admin.view.CibView;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEditCodec;

@@ -6,9 +6,10 @@ import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.status.Running;
+import io.systole.admin.access.Session;
+import io.systole.admin.cib.Running;
+import io.systole.admin.status.WaitForIdle;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationDiff;
@@ -112,7 +113,9 @@ final class StepRunner {
   /** A later wait includes the dependents that have stopped during this one. */
   private void await(ChangeStep.Wait wait) throws AdminException {
     progress.accept("Waiting for " + wait.event());
-    Element cib = session.settled(Sets.union(wait.primitives(), interrupted), wait.limit());
+    Element cib =
+        session.await(
+            new WaitForIdle.Settled(Sets.union(wait.primitives(), interrupted), wait.limit()));
     Optional<String> missed = Goal.missed(wait.goals(), session, cib).stream().findFirst();
     if (missed.isPresent()) {
       requireHold(cib);

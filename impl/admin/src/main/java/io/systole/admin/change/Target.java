@@ -4,12 +4,12 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.access.Session;
+import io.systole.admin.cib.CibFragments;
 import io.systole.admin.plan.Fencing;
 import io.systole.admin.plan.PlanPreview;
-import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.HiddenParts;
 import io.systole.cib.Author;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
@@ -48,8 +48,8 @@ public final class Target {
 
   static Target read(Session session, CibAccess access) throws AdminException {
     Target target = new Target(session, access.query(""), access.isLive());
-    new CibQuestion.Shared()
-        .askIfRestricted(access)
+    access
+        .askIfRestricted(new HiddenParts.Shared())
         .ifPresent(parts -> {
           target.hidden = parts;
           target.copy.leaveValidationToCluster();

@@ -1,7 +1,7 @@
 package io.systole.admin.change;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.cib.CibVersion;
 import java.util.function.Consumer;
 

@@ -6,12 +6,13 @@ import com.google.common.collect.Multimap;
 import com.google.common.collect.Multiset;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.access.CibFragments;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.verify.OrderLoops;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
+import io.systole.admin.view.HiddenParts;
 import io.systole.admin.view.Visibility;
 import io.systole.cib.Finding;
 import io.systole.cib.check.ConfigurationLinter;
@@ -48,8 +49,11 @@ public final class Verification {
     }
     AccessWarnings.check(target);
     Optional<Errors> filtered =
-        new CibQuestion.NewErrors(Element.of("change").withChildren(target.copy().edits()))
-            .askIfRestricted(target.session().cib());
+        target
+            .session()
+            .cib()
+            .askIfRestricted(
+                new NewErrors(Element.of("change").withChildren(target.copy().edits())));
     if (filtered.isEmpty() && target.access().isLive()) {
       IgnoredFailures.check(CibView.of(before), after);
     }
@@ -138,6 +142,19 @@ public final class Verification {
                   + "', or run 'systole secret unstash' first.");
         }
       }
+    }
+  }
+
+  /** The errors of {@code verify} that a {@code <change>} adds. */
+  public record NewErrors(Element change) implements CibQuestion<Errors> {
+    @Override
+    public Class<Errors> result() {
+      return Errors.class;
+    }
+
+    @Override
+    public Errors answer(CibView view) throws AdminException {
+      return Verification.newErrors(view, view.changed(change));
     }
   }
 }

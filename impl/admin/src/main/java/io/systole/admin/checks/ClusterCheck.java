@@ -2,7 +2,7 @@ package io.systole.admin.checks;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.checks.CheckResults.Scope;
 import io.systole.admin.shell.Inquiry;
 import io.systole.admin.shell.NodeShell;

@@ -1,6 +1,6 @@
 package io.systole.admin.checks;
 
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;

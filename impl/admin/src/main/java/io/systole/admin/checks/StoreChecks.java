@@ -2,8 +2,8 @@ package io.systole.admin.checks;
 
 import com.google.common.primitives.Longs;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
 import io.systole.admin.access.ClusterClient;
+import io.systole.admin.access.Session;
 import io.systole.admin.status.FenceHistory;
 import io.systole.admin.store.StoreStatus;
 import io.systole.admin.store.StoreUsage;

@@ -3,7 +3,7 @@ package io.systole.admin.edits;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;

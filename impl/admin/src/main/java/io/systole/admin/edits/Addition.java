@@ -4,8 +4,8 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.cib.CibFragments;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.xml.Element;
 import java.util.Collection;

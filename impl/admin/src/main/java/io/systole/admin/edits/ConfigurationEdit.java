@@ -2,9 +2,9 @@ package io.systole.admin.edits;
 
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
+import io.systole.admin.cib.CibFragments;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.xml.Element;

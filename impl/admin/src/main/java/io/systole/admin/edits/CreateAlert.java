@@ -3,6 +3,7 @@ package io.systole.admin.edits;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
+import io.systole.admin.cib.Pairs;
 import io.systole.cib.resources.SetKind;
 import io.systole.xml.Element;
 import java.util.Collection;

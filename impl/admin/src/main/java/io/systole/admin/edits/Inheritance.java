@@ -2,7 +2,7 @@ package io.systole.admin.edits;
 
 import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.cib.resources.AttributeSets;
 import io.systole.cib.resources.SetKind;
 import io.systole.xml.Element;

@@ -13,6 +13,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.cib.Pairs;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.options.FailurePolicy;
 import io.systole.cib.options.OperationOption;

@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.cib.resources.LocationConstraint;
 import io.systole.cib.resources.SetKind;

@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.agents.NewResource;
+import io.systole.admin.cib.Pairs;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.resources.SetKind;

@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.cib.CibException;
 import io.systole.cib.xpath.CibXPath;
 import io.systole.xml.Element;

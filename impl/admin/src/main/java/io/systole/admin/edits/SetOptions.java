@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.change.Target;
+import io.systole.admin.cib.Pairs;
 import io.systole.cib.CibVersion;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.options.OptionScope;

@@ -1,7 +1,7 @@
 package io.systole.admin.edits;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Score;

@@ -4,10 +4,10 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
-import io.systole.admin.access.SavedCib;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.agents.NewResource;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.resources.SetKind;

@@ -6,6 +6,7 @@ import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.agents.NewResource;
+import io.systole.admin.cib.Pairs;
 import io.systole.admin.validation.AgentCheck;
 import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;

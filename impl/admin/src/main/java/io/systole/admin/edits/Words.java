@@ -1,5 +1,6 @@
 package io.systole.admin.edits;
 
+import io.systole.admin.cib.Pairs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

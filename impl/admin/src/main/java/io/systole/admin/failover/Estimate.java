@@ -1,6 +1,9 @@
 package io.systole.admin.failover;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.view.Visibility;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -28,6 +31,15 @@ public record Estimate(
         ? Optional.empty()
         : Optional.of(
             new Estimate(millis - done, detectionMillis, fencingMillis - done, unmeasured));
+  }
+
+  /** This estimate without the names that a user may not see. */
+  public Estimate visible(Visibility visibility) {
+    return new Estimate(
+        millis,
+        detectionMillis,
+        fencingMillis,
+        unmeasured.stream().map(visibility::names).distinct().collect(toImmutableList()));
   }
 
   /** Whether a step has run so long that its expected time shows nothing about its end. */

@@ -1,7 +1,11 @@
 package io.systole.admin.failover;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.view.Visibility;
 import io.systole.kernel.PlainText;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -36,5 +40,19 @@ public record Failover(
                     .map(time ->
                         "can fail over from " + node + " to " + places + " in " + time.text()))
             .orElse("would go on working on " + places + " without " + node));
+  }
+
+  /** The failovers of the services that a user may see, without hidden names. */
+  public static ImmutableList<Failover> visible(List<Failover> whole, Visibility visibility) {
+    return whole.stream()
+        .filter(one -> visibility.showsState(one.service()))
+        .map(one ->
+            new Failover(
+                one.service(),
+                visibility.name(one.node()),
+                one.to().stream().map(visibility::name).distinct().collect(toImmutableList()),
+                one.outage().map(time -> time.visible(visibility)),
+                one.obstacle().map(visibility::text)))
+        .collect(toImmutableList());
   }
 }

@@ -2,8 +2,7 @@ package io.systole.admin.failover;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
-import io.systole.admin.nodes.QuorumOutlook;
+import io.systole.admin.access.Session;
 import io.systole.node.config.NodeConfiguration;
 import java.util.Optional;
 

@@ -3,13 +3,13 @@ package io.systole.admin.file;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
-import io.systole.admin.plan.Forecast;
-import io.systole.admin.status.Running;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.Running;
 import io.systole.admin.validation.AgentCheck;
-import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.HiddenParts;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationEdits;
@@ -62,7 +62,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
       throw AdminException.usage(
           "only a running cluster can revert a change", "Unset CIB_file and CIB_shadow.");
     }
-    var _ = new CibQuestion.Owners().askIfRestricted(target.session().cib());
+    var _ = target.session().cib().askIfRestricted(new HiddenParts.Owners());
     Element file = wanted.on(target);
     Element merged = merged(target, file);
     target.tolerate(_ -> force);

@@ -1,9 +1,9 @@
 package io.systole.admin.incidents;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.past.Source;
 import io.systole.admin.pictures.TimeChart;
 import io.systole.admin.pictures.Tone;
+import io.systole.admin.snapshots.Source;
 import io.systole.admin.timeline.EventTexts;
 import io.systole.admin.timeline.Timeline;
 import java.time.Duration;

@@ -36,7 +36,7 @@ public record AclList(boolean enabled, ImmutableList<Entry> entries) {
 
   /** A caller to whom the lists apply may not see the option that enables them. */
   public static AclList of(CibAccess access) throws AdminException {
-    return of(access.query(""), new CibQuestion.Extent().askIfRestricted(access).isPresent());
+    return of(access.query(""), access.askIfRestricted(new CibQuestion.Extent()).isPresent());
   }
 
   public static AclList of(Element cib, boolean restricted) {

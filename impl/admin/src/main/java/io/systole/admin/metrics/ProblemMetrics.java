@@ -3,7 +3,7 @@ package io.systole.admin.metrics;
 import com.google.common.base.Ascii;
 import io.systole.admin.failover.Failover;
 import io.systole.admin.problems.Problem;
-import io.systole.admin.status.StatusReport;
+import io.systole.admin.problems.StatusReport;
 
 /** The metrics of the problems and of the failovers. */
 final class ProblemMetrics {

@@ -4,16 +4,18 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.Session;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.access.Session;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Target;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.Running;
+import io.systole.admin.failover.QuorumOutlook;
 import io.systole.admin.plan.Course;
-import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.Step;
-import io.systole.admin.status.Running;
+import io.systole.admin.status.WaitForIdle;
 import io.systole.admin.store.ReplicaWaits;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
@@ -51,7 +53,7 @@ public record Drain(Session session, String node, Duration limit) {
   public Outlook outlook() throws AdminException {
     Element cib = session.clusterCib();
     return withQuorum(
-        new CibQuestion.Drained(node).ask(session.cib(), cib),
+        session.cib().ask(new Drained(node), cib),
         lossOfQuorum(Services.present(cib), node, QuorumOutlook.of(session.configuration())));
   }
 
@@ -120,6 +122,19 @@ public record Drain(Session session, String node, Duration limit) {
     return around(NodeActions.set(node, NodeActions.STANDBY, drained), drained, force, shown);
   }
 
+  /** The consequences for the services if a node is drained. */
+  public record Drained(String node) implements CibQuestion<Outlook> {
+    @Override
+    public Class<Outlook> result() {
+      return Outlook.class;
+    }
+
+    @Override
+    public Outlook answer(CibView view) throws AdminException {
+      return Drain.ofServices(view, node);
+    }
+  }
+
   private Action<String> around(
       Action<String> edit, boolean drained, boolean force, Consumer<Outlook> shown) {
     return target -> {
@@ -140,7 +155,7 @@ public record Drain(Session session, String node, Duration limit) {
     };
   }
 
-  void requireSafe(boolean force, Consumer<Outlook> shown) throws AdminException {
+  public void requireSafe(boolean force, Consumer<Outlook> shown) throws AdminException {
     Outlook outlook = outlook();
     shown.accept(outlook);
     if (!outlook.obstacles().isEmpty() && !force) {
@@ -195,9 +210,13 @@ public record Drain(Session session, String node, Duration limit) {
   /** Waits until the cluster is idle and the node is as wanted. */
   public ClusterState await(Predicate<Node> wanted) throws AdminException {
     return Services.present(
-        session.idle(
-            cib -> Optional.ofNullable(Services.present(cib).node(node)).filter(wanted).isPresent(),
-            limit));
+        session.await(
+            new WaitForIdle.Idle(
+                cib ->
+                    Optional.ofNullable(Services.present(cib).node(node))
+                        .filter(wanted)
+                        .isPresent(),
+                limit)));
   }
 
   private static List<String> held(ClusterState cluster, String node) {

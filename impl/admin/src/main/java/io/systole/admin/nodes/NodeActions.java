@@ -2,9 +2,9 @@ package io.systole.admin.nodes;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Goal;
+import io.systole.admin.cib.CibFragments;
 import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.SetNodeAttributes;
 import io.systole.admin.edits.TemporaryStop;

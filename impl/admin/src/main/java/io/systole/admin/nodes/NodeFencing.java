@@ -2,13 +2,14 @@ package io.systole.admin.nodes;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.Session;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.access.Session;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.ChangeStep;
 import io.systole.admin.change.Target;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.Running;
+import io.systole.admin.failover.QuorumOutlook;
 import io.systole.admin.plan.Fencing;
-import io.systole.admin.status.Running;
 import io.systole.agents.FenceAgents;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.NodeConfiguration;

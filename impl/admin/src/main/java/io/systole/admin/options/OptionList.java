@@ -3,7 +3,7 @@ package io.systole.admin.options;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.edits.SetOptions;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.settings.Setting;
@@ -71,7 +71,7 @@ public record OptionList(ImmutableList<Entry> options) {
   /** The same with the values of a CIB. An option that access lists may hide has none. */
   public static OptionList of(List<String> words, CibAccess access) throws AdminException {
     Element cib = access.query("");
-    boolean restricted = new CibQuestion.Extent().askIfRestricted(access).isPresent();
+    boolean restricted = access.askIfRestricted(new CibQuestion.Extent()).isPresent();
     EffectiveSettings settings = new EffectiveSettings(cib, SavedCib.now(cib));
     Map<OptionScope, List<Setting>> given = new EnumMap<>(OptionScope.class);
     for (SetOptions.Scope scope : SetOptions.Scope.values()) {

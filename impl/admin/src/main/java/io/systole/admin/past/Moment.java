@@ -1,6 +1,7 @@
 package io.systole.admin.past;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.snapshots.Source;
 import io.systole.admin.timeline.Timeline;
 import java.time.Instant;
 

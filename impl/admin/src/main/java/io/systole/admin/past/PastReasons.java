@@ -2,6 +2,7 @@ package io.systole.admin.past;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.snapshots.Source;
 import io.systole.admin.why.Reasons;
 import java.util.Optional;
 

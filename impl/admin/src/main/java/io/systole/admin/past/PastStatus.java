@@ -1,7 +1,7 @@
 package io.systole.admin.past;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.status.StatusReport;
+import io.systole.admin.problems.StatusReport;
 import io.systole.node.snapshots.Snapshot;
 import java.util.List;
 

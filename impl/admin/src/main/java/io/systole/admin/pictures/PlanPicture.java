@@ -5,10 +5,14 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.SetMultimap;
 import com.google.common.graph.Traverser;
 import io.systole.admin.AdminException;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.plan.Step;
+import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
 import io.systole.admin.view.Visibility;
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -16,6 +20,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The operations of a plan in the order in which they wait for each other. */
@@ -148,5 +153,21 @@ public final class PlanPicture {
         Tone.NEUTRAL,
         false,
         "");
+  }
+
+  /** The same plan for a picture. */
+  public record Sketched(Optional<Element> change) implements CibQuestion<Sketch> {
+    @Override
+    public Class<Sketch> result() {
+      return Sketch.class;
+    }
+
+    @Override
+    public Sketch answer(CibView view) throws AdminException {
+      CibView after = change.isEmpty() ? view : view.changed(change.get());
+      return PlanPicture.sketch(
+          Forecast.plan(after.whole(), SavedCib.now(view.whole()), Origin.LIVE),
+          view.visibility().plus(after.visibility()));
+    }
   }
 }

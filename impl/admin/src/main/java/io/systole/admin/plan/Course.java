@@ -2,6 +2,7 @@ package io.systole.admin.plan;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import io.systole.admin.cib.Forecast;
 import io.systole.cib.history.RunningOperations;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Origin;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.admin.status.Running;
+import io.systole.admin.cib.Running;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Injections;
 import io.systole.scheduler.simulate.Playthrough;

@@ -7,11 +7,16 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import io.systole.admin.AdminException;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.Running;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.failover.Downtimes;
 import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.Timing;
-import io.systole.admin.status.Running;
-import io.systole.admin.status.RunningOperation;
+import io.systole.admin.progress.RunningOperation;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
 import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.scheduler.Origin;
@@ -118,6 +123,27 @@ public record PlanPreview(
   /** The preview for people. */
   public List<String> lines() {
     return PlanText.lines(this);
+  }
+
+  /** The plan, with a {@code <change>} that the user may make, or without one. */
+  public record PlanQuestion(Optional<Element> change, Origin origin)
+      implements CibQuestion<PlanPreview> {
+    @Override
+    public Class<PlanPreview> result() {
+      return PlanPreview.class;
+    }
+
+    @Override
+    public PlanPreview answer(CibView view) throws AdminException {
+      Element cib = view.whole();
+      if (change.isEmpty()) {
+        return new PlanFilter(view.visibility())
+            .preview(PlanPreview.of(Forecast.plan(cib, SavedCib.now(cib), origin)));
+      }
+      CibView after = view.changed(change.get());
+      return new PlanFilter(view.visibility().plus(after.visibility()))
+          .preview(PlanPreview.of(cib, after.whole(), SavedCib.now(cib), origin));
+    }
   }
 
   private static ImmutableList<RunningOperation> underWay(Plan plan) {

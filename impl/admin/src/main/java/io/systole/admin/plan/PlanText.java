@@ -1,6 +1,6 @@
 package io.systole.admin.plan;
 
-import io.systole.admin.status.RunningOperation;
+import io.systole.admin.progress.RunningOperation;
 import io.systole.scheduler.display.Bullets;
 import java.util.List;
 

@@ -117,7 +117,7 @@ public record Step(
         : (unfences() ? "Unfence " : "Fence ") + from.orElse("");
   }
 
-  Change change() {
+  public Change change() {
     return kind == Kind.FENCE
         ? new Change.OfNode(fenceAction.orElse(""), from.orElse(""), resource, reason)
         : new Change.OfResource(

@@ -15,7 +15,6 @@ import io.systole.admin.status.ChangeStatus;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.FenceDeviceTest;
 import io.systole.admin.status.HealthReport;
-import io.systole.admin.status.StatusReport;
 import io.systole.cib.values.Values;
 import io.systole.node.FencingMeans;
 import io.systole.scheduler.simulate.Services;

@@ -2,7 +2,7 @@ package io.systole.admin.problems;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.incidents.Incident;
 import io.systole.admin.incidents.Incidents;
 import io.systole.admin.timeline.Selection;

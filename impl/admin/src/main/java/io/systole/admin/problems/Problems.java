@@ -12,7 +12,6 @@ import io.systole.admin.problems.Problem.Since;
 import io.systole.admin.status.DaemonStatus;
 import io.systole.admin.status.FailingFencing;
 import io.systole.admin.status.FenceHistory;
-import io.systole.admin.status.StatusReport;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.time.Duration;

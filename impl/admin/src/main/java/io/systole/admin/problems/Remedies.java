@@ -13,7 +13,6 @@ import io.systole.admin.edits.SetOptions;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.problems.Problem.Remedy;
 import io.systole.admin.problems.Problem.Response;
-import io.systole.admin.status.StatusReport;
 import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.cib.values.Values;

@@ -6,15 +6,17 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.Session;
+import io.systole.admin.cib.Running;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.Failover;
 import io.systole.admin.failover.Surroundings;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.FenceDeviceTest;
-import io.systole.admin.status.Running;
 import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
 import io.systole.cib.history.RunningOperations;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
@@ -54,10 +56,10 @@ public record Failovers(ImmutableList<Failover> services) {
     if (!isAtRest(cluster, cib)) {
       return NONE;
     }
-    CibQuestion<Failovers> question = new CibQuestion.Losses(Surroundings.of(session));
+    CibQuestion<Failovers> question = new Losses(Surroundings.of(session));
     return (long) cluster.resources().size() * cluster.nodes().size() <= MAX_OWN_WORK
-        ? question.ask(access, cib)
-        : question.kept(access).orElse(NONE);
+        ? access.ask(question, cib)
+        : access.keptAnswer(question).orElse(NONE);
   }
 
   /** Plays the losses on a whole CIB. */
@@ -85,6 +87,21 @@ public record Failovers(ImmutableList<Failover> services) {
                     .max(WORSE)
                     .stream())
             .collect(toImmutableList()));
+  }
+
+  /** The fate of each service after the loss of its node. */
+  public record Losses(Surroundings surroundings) implements CibQuestion<Failovers> {
+    @Override
+    public Class<Failovers> result() {
+      return Failovers.class;
+    }
+
+    @Override
+    public Failovers answer(CibView view) {
+      Element cib = view.whole();
+      return new Failovers(
+          Failover.visible(of(cib, SavedCib.now(cib), surroundings).services(), view.visibility()));
+    }
   }
 
   private static boolean isAtRest(ClusterState cluster, Element cib) {

@@ -1,7 +1,7 @@
 package io.systole.admin.rehearse;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.admin.failover.Surroundings;
 import io.systole.admin.failover.Timing;
 import io.systole.cib.CibEdit;

@@ -4,7 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.shell.Neighbours;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;

@@ -4,10 +4,11 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.Session;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.access.Session;
+import io.systole.admin.cib.CibFragments;
 import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.SettingWriter;
+import io.systole.admin.status.WaitForIdle;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.configuration.ConfigurationEdits;
@@ -206,7 +207,7 @@ public final class StoredSecret {
   private void removeFiles(SecretCopies copies) throws AdminException {
     if (session.cib().isLive()) {
       try {
-        Element _ = session.idle(_ -> true, LONGEST_WAIT);
+        Element _ = session.await(new WaitForIdle.Idle(_ -> true, LONGEST_WAIT));
       } catch (AdminException e) {
         throw new AdminException(
             e.kind(),

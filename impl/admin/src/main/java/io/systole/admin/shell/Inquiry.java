@@ -2,9 +2,9 @@ package io.systole.admin.shell;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.ClusterClient;
+import io.systole.admin.access.Session;
 import io.systole.cib.values.Values;
 import io.systole.node.validation.ValidationCall;
 import io.systole.xml.Element;

@@ -4,7 +4,11 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
-import io.systole.admin.secrets.Redaction;
+import io.systole.admin.cib.Redaction;
+import io.systole.admin.progress.RunningOperation;
+import io.systole.admin.progress.WaitingAction;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
 import io.systole.agents.AgentResult;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.PlainText;
@@ -265,5 +269,18 @@ public record ClusterStatus(
   /** Reads the status at a given time. */
   public static ClusterStatus of(Element cib, long nowEpochSeconds) {
     return new StatusSummary(cib, nowEpochSeconds).read();
+  }
+
+  /** The nodes and resources alone. */
+  public record Summary() implements CibQuestion<ClusterStatus> {
+    @Override
+    public Class<ClusterStatus> result() {
+      return ClusterStatus.class;
+    }
+
+    @Override
+    public ClusterStatus answer(CibView view) {
+      return new StatusFilter(view.visibility()).status(ClusterStatus.of(view.whole()));
+    }
   }
 }

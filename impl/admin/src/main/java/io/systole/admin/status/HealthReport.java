@@ -30,7 +30,7 @@ public record HealthReport(
     }
   }
 
-  static HealthReport of(ClusterState cluster) {
+  public static HealthReport of(ClusterState cluster) {
     HealthRule rule = new HealthRule(cluster.options());
     return new HealthReport(
         new ClusterHealth(cluster).primitives(),

@@ -2,7 +2,7 @@ package io.systole.admin.status;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.disk.NewCib;

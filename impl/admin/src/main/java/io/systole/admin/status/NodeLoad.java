@@ -3,7 +3,8 @@ package io.systole.admin.status;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.edits.ResourceSettings;
+import io.systole.admin.cib.Pairs;
+import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -20,8 +21,7 @@ public record NodeLoad(ImmutableList<Capacity> capacities) {
     Map<String, Long> used = new TreeMap<>();
     for (Resource resource : node.running()) {
       if (resource.isPrimitive()) {
-        ResourceSettings.of(resource.xml())
-            .utilization()
+        Pairs.of(resource.xml(), SetKind.UTILIZATION)
             .forEach((name, value) -> used.merge(name, number(value), Long::sum));
       }
     }

@@ -4,9 +4,10 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
-import io.systole.admin.access.CibFragments;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.access.Session;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.SavedCib;
+import io.systole.admin.progress.Progress;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.settings.Setting;
 import io.systole.xml.Element;

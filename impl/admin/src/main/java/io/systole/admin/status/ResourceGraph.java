@@ -11,6 +11,9 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import com.google.common.graph.Traverser;
 import io.systole.admin.AdminException;
+import io.systole.admin.cib.SavedCib;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.preferences.LocationScores;
@@ -43,7 +46,7 @@ public record ResourceGraph(
   public record Location(
       String constraint, String resource, String node, int score, boolean promoted) {
 
-    static ImmutableList<Location> all(ClusterState cluster) {
+    public static ImmutableList<Location> all(ClusterState cluster) {
       return LocationScores.of(cluster).stream()
           .map(one ->
               new Location(
@@ -114,6 +117,20 @@ public record ResourceGraph(
                     .map(tops::get))
             .filter(Objects::nonNull)
             .collect(Collectors.toSet()));
+  }
+
+  /** The resources with their nodes and constraints. */
+  public record Graph() implements CibQuestion<ResourceGraph> {
+    @Override
+    public Class<ResourceGraph> result() {
+      return ResourceGraph.class;
+    }
+
+    @Override
+    public ResourceGraph answer(CibView view) {
+      long now = SavedCib.now(view.whole());
+      return new StatusFilter(view.visibility()).graph(view.whole(), now);
+    }
   }
 
   private ResourceGraph only(Set<String> kept) {

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Multimaps;
+import io.systole.admin.cib.Running;
 import io.systole.admin.plan.Step;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.health.ClusterHealth;

@@ -1,8 +1,8 @@
 package io.systole.admin.status;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
 import io.systole.admin.access.ClusterClient;
+import io.systole.admin.access.Session;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.xml.Element;
 import java.nio.file.Path;

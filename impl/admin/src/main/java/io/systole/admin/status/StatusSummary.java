@@ -4,6 +4,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Multimaps;
+import io.systole.admin.cib.Running;
+import io.systole.admin.progress.Progress;
+import io.systole.admin.progress.RunningOperation;
 import io.systole.admin.status.ClusterStatus.Condition;
 import io.systole.admin.status.ClusterStatus.Failure;
 import io.systole.admin.status.ClusterStatus.Node;
@@ -24,7 +27,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Sums up the state of a cluster, as the scheduler understands it, for a short display. */
-final class StatusSummary {
+public final class StatusSummary {
 
   private final Element cib;
 
@@ -36,7 +39,7 @@ final class StatusSummary {
   /** By the id in the configuration: a resource, or all its instances if it is cloned. */
   private final ImmutableListMultimap<String, io.systole.scheduler.state.Resource> instances;
 
-  StatusSummary(Element cib, long nowEpochSeconds) {
+  public StatusSummary(Element cib, long nowEpochSeconds) {
     this.cib = cib;
     this.cluster =
         ClusterState.readPresent(
@@ -46,32 +49,32 @@ final class StatusSummary {
         Multimaps.index(cluster.resources(), io.systole.scheduler.state.Resource::configId);
   }
 
-  Progress progress(List<String> missingControllers) {
+  public Progress progress(List<String> missingControllers) {
     return Progress.of(cib, cluster, running, missingControllers);
   }
 
   /** The state with the running operations as pending ones. */
-  ClusterState present() {
+  public ClusterState present() {
     return RunningOperations.any(cib)
         ? ClusterState.readPresent(
             RunningOperations.asPending(EffectiveCib.of(cib)), cluster.now(), Origin.LIVE)
         : cluster;
   }
 
-  Element cib() {
+  public Element cib() {
     return cib;
   }
 
-  ClusterState cluster() {
+  public ClusterState cluster() {
     return cluster;
   }
 
   /** The instances of an anonymous clone share their name and their failures. */
-  static String name(io.systole.scheduler.state.Resource resource) {
+  public static String name(io.systole.scheduler.state.Resource resource) {
     return resource.uniqueInstance() ? resource.id() : resource.configId();
   }
 
-  ClusterStatus read() {
+  public ClusterStatus read() {
     return new ClusterStatus(
         cib.attribute("admin_epoch", "0")
             + "."

@@ -4,7 +4,7 @@ import com.google.common.base.Stopwatch;
 import com.google.common.collect.Comparators;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
 import java.util.List;

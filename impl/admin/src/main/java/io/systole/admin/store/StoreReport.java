@@ -2,7 +2,7 @@ package io.systole.admin.store;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,8 @@
 package io.systole.admin.timeline;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
-import io.systole.admin.secrets.Redaction;
+import io.systole.admin.access.Session;
+import io.systole.admin.cib.Redaction;
 import io.systole.admin.shell.Shell;
 import io.systole.cib.resources.PosixPattern;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.systole.admin.timeline;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.JournalCodec;
 import io.systole.node.journal.JournalEntry;

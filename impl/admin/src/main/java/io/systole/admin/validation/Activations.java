@@ -2,7 +2,7 @@ package io.systole.admin.validation;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.graph.Traverser;
-import io.systole.admin.status.Running;
+import io.systole.admin.cib.Running;
 import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.scheduler.state.Node;

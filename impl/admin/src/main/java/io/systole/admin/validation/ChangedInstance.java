@@ -2,7 +2,7 @@ package io.systole.admin.validation;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.agents.AgentCatalog;
-import io.systole.admin.plan.Forecast;
+import io.systole.admin.cib.Forecast;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.kernel.AgentName;
 import io.systole.node.validation.ValidationCall;

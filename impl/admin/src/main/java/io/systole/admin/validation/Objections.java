@@ -3,6 +3,7 @@ package io.systole.admin.validation;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
+import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
 import io.systole.kernel.OcfResult;
 import io.systole.node.access.CibQuestions;
@@ -91,6 +92,30 @@ public record Objections(ImmutableList<String> refusals, ImmutableList<String> w
           "Nothing was changed, and nothing was stopped. --force accepts the values.");
     }
     return ImmutableList.<String>builder().addAll(refusals).addAll(warnings).build();
+  }
+
+  /** The agents' objections to the new values of a {@code <change>}. */
+  public record Validated(Element change, long nowEpochSeconds) implements CibQuestion<Objections> {
+    @Override
+    public Class<Objections> result() {
+      return Objections.class;
+    }
+
+    @Override
+    public boolean asksAgents() {
+      return true;
+    }
+
+    @Override
+    public Objections answer(CibView view) throws AdminException {
+      return answer(view, CibQuestions.Controller.NONE);
+    }
+
+    @Override
+    public Objections answer(CibView view, CibQuestions.Controller controller)
+        throws AdminException {
+      return Objections.to(change, view, nowEpochSeconds, controller);
+    }
   }
 
   private static Optional<ValidationResult> result(ChangedInstance one, ValidationRound round) {

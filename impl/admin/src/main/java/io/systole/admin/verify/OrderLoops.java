@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.graph.GraphBuilder;
 import com.google.common.graph.Graphs;
 import com.google.common.graph.MutableGraph;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.SavedCib;
 import io.systole.cib.Finding;
 import io.systole.cib.options.ResourceOption;
 import io.systole.scheduler.Origin;

@@ -1,7 +1,7 @@
 package io.systole.admin.view;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibCodes;
+import io.systole.admin.cib.CibCodes;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;

@@ -42,6 +42,19 @@ public record DisplayedPart(Element cib) {
     return new DisplayedPart(part);
   }
 
+  /** The CIB from which Pacemaker's display of the status is drawn. */
+  public record Displayed() implements CibQuestion<DisplayedPart> {
+    @Override
+    public Class<DisplayedPart> result() {
+      return DisplayedPart.class;
+    }
+
+    @Override
+    public DisplayedPart answer(CibView view) {
+      return DisplayedPart.of(view);
+    }
+  }
+
   private static Element known(Element element, Visibility visibility) {
     return element.withChildren(
         element.children().stream()

@@ -1,40 +1,64 @@
 package io.systole.admin.view;
 
 import io.systole.admin.AdminException;
-import io.systole.cib.Cib;
-import io.systole.cib.acl.CibUser;
 import io.systole.node.access.CibQuestions;
 import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
 
-/** Carries a {@link CibQuestion} to the holder of the whole CIB, and its result or refusal back. */
-public final class QuestionCodec implements CibQuestions {
+/** Carries a {@link CibQuestion} to the CIB manager, and its result or refusal back. */
+public final class QuestionCodec {
 
-  /** An {@link AdminException} on its way. */
+  private QuestionCodec() {}
+
+  /** An {@link AdminException} in a message. */
   public record Refused(AdminException.Kind kind, String problem, String remedy) {}
 
-  @Override
-  public Element answer(Element question, Cib whole, CibUser user, Controller controller) {
-    try {
-      CibQuestion<?> asked = RecordXml.read(CibQuestion.class, content(question));
-      return Element.of(ANSWER)
-          .plus(RecordXml.write(asked.answer(CibView.of(whole, user), controller)));
-    } catch (AdminException e) {
-      return Element.of(ANSWER, "refused", "true")
-          .plus(RecordXml.write(new Refused(e.kind(), e.getMessage(), e.remedy())));
+  public static Element write(CibQuestion<?> question) {
+    Element written =
+        Element.of(CibQuestions.QUESTION)
+            .plus(RecordXml.write(question).with(RecordXml.TYPE, name(question.getClass())));
+    return question.asksAgents() ? written.with(CibQuestions.ASKS_AGENTS, "true") : written;
+  }
+
+  /** Reads a question of one of the known classes. */
+  public static CibQuestion<?> read(Element message, List<Class<? extends CibQuestion<?>>> known)
+      throws AdminException {
+    Element content = content(message);
+    return RecordXml.read(
+        CibQuestion.class,
+        () ->
+            known.stream()
+                .filter(type -> name(type).equals(content.attribute(RecordXml.TYPE, "")))
+                .findFirst()
+                .orElseThrow(),
+        content);
+  }
+
+  public static Element writeResult(Object result) {
+    return Element.of(CibQuestions.ANSWER).plus(RecordXml.write(result));
+  }
+
+  public static Element writeRefusal(AdminException e) {
+    return writeResult(new Refused(e.kind(), e.getMessage(), e.remedy())).with("refused", "true");
+  }
+
+  /** The result in a reply, if there is a reply. A refusal is thrown. */
+  public static <R> Optional<R> readResult(CibQuestion<R> question, Optional<Element> reply)
+      throws AdminException {
+    if (reply.isEmpty()) {
+      return Optional.empty();
     }
-  }
-
-  static Element write(CibQuestion<?> question) {
-    Element written = Element.of(QUESTION).plus(RecordXml.write(question));
-    return question instanceof CibQuestion.Validated ? written.with(ASKS_AGENTS, "true") : written;
-  }
-
-  static <R> R result(Class<R> type, Element answer) throws AdminException {
-    if (answer.has("refused")) {
-      Refused refused = RecordXml.read(Refused.class, content(answer));
+    if (reply.get().has("refused")) {
+      Refused refused = RecordXml.read(Refused.class, content(reply.get()));
       throw new AdminException(refused.kind(), refused.problem(), refused.remedy());
     }
-    return RecordXml.read(type, content(answer));
+    return Optional.of(RecordXml.read(question.result(), content(reply.get())));
+  }
+
+  /** Messages name a question by its class, without the suffix that avoids a clash of names. */
+  private static String name(Class<?> question) {
+    return question.getSimpleName().replace("Question", "");
   }
 
   private static Element content(Element message) {

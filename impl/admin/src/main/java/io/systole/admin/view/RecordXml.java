@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
 final class RecordXml {
   private static final String PART = "part";
   private static final String TEXT = "text";
-  private static final String TYPE = "type";
+  static final String TYPE = "type";
 
   private static final ImmutableMap<Class<?>, Function<String, Object>> SCALARS =
       ImmutableMap.of(
@@ -76,8 +77,14 @@ final class RecordXml {
 
   /** Fails if the XML has another shape than the type. */
   static <T> T read(Class<T> type, Element xml) throws AdminException {
+    return read(type, () -> type, xml);
+  }
+
+  /** The same for an interface, whose implementation the caller chooses. */
+  static <T> T read(Class<T> type, Supplier<Class<?>> implementation, Element xml)
+      throws AdminException {
     try {
-      return type.cast(value(type, xml));
+      return type.cast(value(implementation.get(), xml));
     } catch (IllegalArgumentException | NoSuchElementException | DateTimeException e) {
       throw new AdminException(
           AdminException.Kind.DATA,

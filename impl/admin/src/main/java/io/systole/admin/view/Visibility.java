@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
-import io.systole.admin.status.Running;
+import io.systole.admin.cib.Running;
 import io.systole.cib.SecretNames;
 import io.systole.cib.SecretRule;
 import io.systole.scheduler.simulate.Services;
@@ -145,7 +145,7 @@ public final class Visibility {
   }
 
   /** An element of the configuration as the user reads it. */
-  Optional<Element> element(String id) {
+  public Optional<Element> element(String id) {
     return Optional.ofNullable(readable.get(id));
   }
 

@@ -4,15 +4,17 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
-import io.systole.admin.plan.Forecast;
+import io.systole.admin.access.Session;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.Running;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.plan.Step;
 import io.systole.admin.problems.Problem;
+import io.systole.admin.problems.StatusReport;
+import io.systole.admin.progress.Progress;
 import io.systole.admin.status.ClusterStatus.Failure;
-import io.systole.admin.status.Progress;
-import io.systole.admin.status.Running;
-import io.systole.admin.status.StatusReport;
 import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.health.InstanceHealth;
@@ -69,8 +71,9 @@ public record Reasons(
   public static Reasons ask(Session session, String name, Optional<String> onNode, Origin origin)
       throws AdminException {
     Reasons reasons =
-        new CibQuestion.Why(name, onNode, origin, Progress.missingControllers(session))
-            .ask(session.cib());
+        session
+            .cib()
+            .ask(new WhyQuestion(name, onNode, origin, Progress.missingControllers(session)));
     return reasons.with(StatusReport.ofProblems(session));
   }
 
@@ -95,6 +98,27 @@ public record Reasons(
         failures,
         scores,
         elements);
+  }
+
+  /** Why a resource or node is treated as it is. */
+  public record WhyQuestion(
+      String name, Optional<String> node, Origin origin, List<String> missingControllers)
+      implements CibQuestion<Reasons> {
+    @Override
+    public Class<Reasons> result() {
+      return Reasons.class;
+    }
+
+    @Override
+    public Reasons answer(CibView view) throws AdminException {
+      Element cib = view.whole();
+      return new ReasonFilter(view.visibility())
+          .reasons(
+              Forecast.explained(cib, SavedCib.now(cib), origin),
+              Progress.of(cib, origin, missingControllers),
+              name,
+              node);
+    }
   }
 
   /** The instances of an anonymous clone change their numbers, so their nodes name them. */

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.status.Running;
+import io.systole.admin.cib.Running;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.util.List;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.systole.admin.AdminException;
 import io.systole.admin.BusyCib;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.access.WaitForIdle.Work;
 import io.systole.admin.actions.Restart;
-import io.systole.admin.view.CibQuestion;
+import io.systole.admin.status.WaitForIdle;
+import io.systole.admin.status.WaitForIdle.Work;
 import io.systole.cib.CibEdit;
 import io.systole.testing.cibs.Laws;
 import io.systole.xml.Element;
@@ -81,8 +81,9 @@ final class HiddenMembersTest {
         new CibEdit.Replace(
             "resources", resources.withoutChildren(group.children()::contains).plus(group)));
     Work work =
-        new CibQuestion.WorkLeft(Optional.of(Set.of(id)))
-            .askIfRestricted(cluster.cib())
+        cluster
+            .cib()
+            .askIfRestricted(new WaitForIdle.WorkLeft(Optional.of(Set.of(id))))
             .orElseThrow();
     assertEquals(settled, work == Work.NONE);
   }

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.cib.Pairs;
 import io.systole.cib.resources.SetKind;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;

@@ -14,8 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
+import io.systole.admin.cib.Running;
 import io.systole.admin.listing.ConstraintList;
-import io.systole.admin.status.Running;
 import io.systole.cib.Shown;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;

@@ -12,7 +12,7 @@ import static io.systole.testing.cibs.ShortXml.constraints;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.stream.Stream;

@@ -15,9 +15,9 @@ import static io.systole.testing.cibs.ShortXml.constraints;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.change.Action;
+import io.systole.admin.cib.CibFragments;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.systole.admin.laws;
 
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.ClusterOptions;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.failover.CorosyncVotes;
+import io.systole.admin.failover.QuorumOutlook;
 import io.systole.admin.view.CibView;
 import io.systole.cib.Cib;
 import io.systole.cib.acl.CibUser;
@@ -71,7 +73,7 @@ final class DrainTest {
           if (present < 0) {
             throw AdminException.usage("not root", "");
           }
-          return new RunningCorosync.Votes(present, 2, 3);
+          return new CorosyncVotes(present, 2, 3);
         };
     String found = String.join("", outlook("", engine, count).obstacles());
     assertTrue(words.isEmpty() ? found.isEmpty() : found.contains(words), found);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.snapshots.Kept;
 import io.systole.node.snapshots.Series;
 import io.systole.node.snapshots.Snapshot;
 import io.systole.node.snapshots.SnapshotName;

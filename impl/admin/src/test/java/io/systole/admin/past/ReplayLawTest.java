@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.admin.plan.Forecast;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.snapshots.Replay;
 import io.systole.cib.Cib;
 import io.systole.cib.PatchCodec;
 import io.systole.cib.Patchset;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.common.collect.Lists;
 import io.systole.admin.BusyCib;
+import io.systole.admin.cib.Forecast;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.cib.history.RunningOperations;
 import io.systole.scheduler.Origin;

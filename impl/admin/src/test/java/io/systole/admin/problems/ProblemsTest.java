@@ -10,7 +10,6 @@ import io.systole.admin.failover.Estimate;
 import io.systole.admin.status.DaemonStatus;
 import io.systole.admin.status.FailingFencing;
 import io.systole.admin.status.FenceHistory;
-import io.systole.admin.status.StatusReport;
 import io.systole.testing.cibs.TableCib;
 import io.systole.xml.Element;
 import java.time.Duration;

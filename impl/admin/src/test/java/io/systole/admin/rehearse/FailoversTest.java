@@ -5,10 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.Caller;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.failover.Failover;
 import io.systole.admin.failover.Surroundings;
-import io.systole.admin.view.CibQuestion;
 import io.systole.testing.LoneNode;
 import io.systole.testing.cibs.TableCib;
 import io.systole.xml.Element;
@@ -56,17 +55,17 @@ final class FailoversTest {
   void theCibManagerKeepsAnAnswerFromTheFirstQuestionOn(@TempDir Path folder) throws Exception {
     try (LoneNode node = LoneNode.start(folder);
         Session session = new Session(node.file(), new Caller("test", _ -> "", false, _ -> {}))) {
-      CibQuestion.Losses question = new CibQuestion.Losses(Surroundings.USUAL);
+      Failovers.Losses question = new Failovers.Losses(Surroundings.USUAL);
       var access = session.cib();
-      assertEquals(Optional.empty(), question.kept(access));
+      assertEquals(Optional.empty(), access.keptAnswer(question));
       assertTimeoutPreemptively(
           Duration.ofMinutes(2),
           () -> {
-            while (question.kept(access).isEmpty()) {
+            while (access.keptAnswer(question).isEmpty()) {
               Thread.onSpinWait();
             }
           });
-      assertEquals(Optional.of(Failovers.NONE), question.kept(access));
+      assertEquals(Optional.of(Failovers.NONE), access.keptAnswer(question));
     }
   }
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.rehearse.WhatIf.Scenario;
 import io.systole.admin.status.NodeLoad;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Multimaps;
+import io.systole.admin.cib.Running;
+import io.systole.admin.problems.StatusReport;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.health.HealthState;
 import io.systole.scheduler.health.InstanceHealth;

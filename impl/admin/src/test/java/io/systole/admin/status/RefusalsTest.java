@@ -3,6 +3,7 @@ package io.systole.admin.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.BusyCib;
+import io.systole.admin.problems.StatusReport;
 import io.systole.cib.history.StatusHistories;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;

@@ -10,16 +10,18 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.catalog.QuestionServer;
+import io.systole.admin.cib.Running;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.json.RecordJson;
 import io.systole.admin.pictures.PlanPicture;
 import io.systole.admin.plan.PlanPreview;
-import io.systole.admin.plan.SimulationResult;
 import io.systole.admin.plan.Step;
+import io.systole.admin.problems.StatusReport;
+import io.systole.admin.simulate.SimulationResult;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ResourceGraph;
-import io.systole.admin.status.Running;
-import io.systole.admin.status.StatusReport;
+import io.systole.admin.why.Reasons;
 import io.systole.cib.Cib;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.upgrade.EffectiveCib;
@@ -76,24 +78,24 @@ class RestrictedLawTest {
     hidden.forEach(one -> paths.add("//resources/*[@id='" + one.id() + "']"));
     Element cib = Laws.denying(given, paths);
     StatusReport whole = StatusReport.of(cib);
-    StatusReport seen = ask(cib, new CibQuestion.Status(List.of()));
-    PlanPreview plan = ask(cib, new CibQuestion.Plan(Optional.empty(), Origin.LIVE));
+    StatusReport seen = ask(cib, new StatusReport.Status(List.of()));
+    PlanPreview plan = ask(cib, new PlanPreview.PlanQuestion(Optional.empty(), Origin.LIVE));
     PlanPreview truePlan =
-        new CibQuestion.Plan(Optional.empty(), Origin.LIVE).answer(CibView.of(cib));
+        new PlanPreview.PlanQuestion(Optional.empty(), Origin.LIVE).answer(CibView.of(cib));
     assertEquals(whole.cluster().quorate(), seen.cluster().quorate());
     assertEquals(effects(truePlan, _ -> true), effects(plan, _ -> true));
     StringBuilder output = new StringBuilder(RecordJson.of(seen) + RecordJson.of(plan));
-    ResourceGraph graph = ask(cib, new CibQuestion.Graph());
+    ResourceGraph graph = ask(cib, new ResourceGraph.Graph());
     assertEquals(
         seen.cluster().resources().stream().map(ClusterStatus.Resource::active).toList(),
         graph.resources().stream().map(ClusterStatus.Resource::active).toList());
     Request request = Request.execution(SavedCib.now(cib));
-    SimulationResult simulated = ask(cib, new CibQuestion.Simulated(request));
+    SimulationResult simulated = ask(cib, new SimulationResult.Simulated(request));
     assertEquals(kinds(SimulationResult.of(Simulation.run(cib, request))), kinds(simulated));
     output.append(RecordJson.of(graph)).append(RecordJson.of(simulated));
     assertEquals(
         whole.cluster().quorate(),
-        Services.present(ask(cib, new CibQuestion.Displayed()).cib()).quorate());
+        Services.present(ask(cib, new DisplayedPart.Displayed()).cib()).quorate());
     for (ClusterStatus.Resource own :
         services.stream().filter(one -> !hidden.contains(one)).limit(2).toList()) {
       assertEquals(health(whole, own.id()), health(seen, own.id()));
@@ -127,12 +129,12 @@ class RestrictedLawTest {
   void aHiddenNameIsAnsweredLikeAMissingOne() throws Exception {
     Element cib =
         Laws.denying(SampleCluster.cib(""), List.of("//primitive[@id='web']", "//*[@uname='b']"));
-    for (CibQuestion.Why question :
+    for (Reasons.WhyQuestion question :
         List.of(
             why("web"),
             why("wep"),
             why("b"),
-            new CibQuestion.Why("st", Optional.of("b"), Origin.LIVE, List.of()))) {
+            new Reasons.WhyQuestion("st", Optional.of("b"), Origin.LIVE, List.of()))) {
       AdminException refusal = assertThrows(AdminException.class, () -> ask(cib, question));
       assertEquals(AdminException.Kind.NO_SUCH, refusal.kind());
       assertFalse(refusal.remedy().contains("web"));
@@ -142,7 +144,7 @@ class RestrictedLawTest {
   @Test
   void aHiddenStatusIsUnknownAndNotStopped() throws Exception {
     Element cib = Laws.denying(SampleCluster.cib(""), List.of("//status"));
-    StatusReport seen = ask(cib, new CibQuestion.Status(List.of()));
+    StatusReport seen = ask(cib, new StatusReport.Status(List.of()));
     assertTrue(seen.cluster().resource("web").orElseThrow().stateHidden());
     assertEquals(List.of("web UNKNOWN 0 0"), health(seen, "web"));
     assertTrue(
@@ -163,7 +165,7 @@ class RestrictedLawTest {
             "<change><delete section='constraints'><rsc_location id='favourite'/></delete></change>");
     assertThrows(
         AdminException.class,
-        () -> ask(cib, new CibQuestion.Plan(Optional.of(forbidden), Origin.LIVE)));
+        () -> ask(cib, new PlanPreview.PlanQuestion(Optional.of(forbidden), Origin.LIVE)));
   }
 
   @Test
@@ -189,7 +191,7 @@ class RestrictedLawTest {
             "<part type='Why'/>",
             "<part type='Steps'><part/><part text='x'/></part>")) {
       assertTrue(
-          new QuestionCodec()
+          new QuestionServer()
               .answer(
                   Xml.parse("<question>" + content + "</question>"),
                   Cib.of(SampleCluster.cib("")),
@@ -233,7 +235,7 @@ class RestrictedLawTest {
                   default -> one;
                 });
     ClusterStatus real = ClusterStatus.of(cib);
-    Element part = ask(cib, new CibQuestion.Displayed()).cib();
+    Element part = ask(cib, new DisplayedPart.Displayed()).cib();
     ClusterStatus shown = ClusterStatus.of(part);
     assertTrue(shown.quorate() && shown.maintenanceMode());
     assertEquals(real.dc(), shown.dc());
@@ -241,7 +243,7 @@ class RestrictedLawTest {
     assertEquals(
         List.of("web"), Services.present(part).resources().stream().map(Resource::id).toList());
     Element blind =
-        ask(Laws.denying(whole, List.of("//status")), new CibQuestion.Displayed()).cib();
+        ask(Laws.denying(whole, List.of("//status")), new DisplayedPart.Displayed()).cib();
     assertEquals(List.of(), Services.present(blind).resources());
   }
 
@@ -259,7 +261,7 @@ class RestrictedLawTest {
             .plus(
                 Element.of("modify", "section", "resources", "create", "true")
                     .plus(ShortXml.xml("<p id='web'><meta target-role='Stopped'/></p>")));
-    PlanPicture.Sketch sketch = ask(cib, new CibQuestion.Sketched(Optional.of(stop)));
+    PlanPicture.Sketch sketch = ask(cib, new PlanPicture.Sketched(Optional.of(stop)));
     assertEquals(
         Set.of("stop web on n1 1", "stop (hidden) on (hidden) 0"),
         sketch.operations().stream()
@@ -277,8 +279,8 @@ class RestrictedLawTest {
     }
   }
 
-  private static CibQuestion.Simulated failure(String resource) {
-    return new CibQuestion.Simulated(
+  private static SimulationResult.Simulated failure(String resource) {
+    return new SimulationResult.Simulated(
         new Request(
             true,
             true,
@@ -304,8 +306,8 @@ class RestrictedLawTest {
     return result.steps().stream().map(Step::kind).collect(toImmutableSet());
   }
 
-  private static CibQuestion.Why why(String name) {
-    return new CibQuestion.Why(name, Optional.empty(), Origin.LIVE, List.of());
+  private static Reasons.WhyQuestion why(String name) {
+    return new Reasons.WhyQuestion(name, Optional.empty(), Origin.LIVE, List.of());
   }
 
   private static CibUser user() {
@@ -314,8 +316,9 @@ class RestrictedLawTest {
 
   private static <R> R ask(Element cib, CibQuestion<R> question) throws Exception {
     Cib whole = Cib.of(cib);
-    return question
-        .askIfRestricted(xml -> Optional.of(new QuestionCodec().answer(xml.get(), whole, user())))
+    return QuestionCodec.readResult(
+            question,
+            Optional.of(new QuestionServer().answer(QuestionCodec.write(question), whole, user())))
         .orElseThrow();
   }
 

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.Iterables;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.access.SavedCib;
 import io.systole.admin.actions.Restart;
 import io.systole.admin.change.Preview;
-import io.systole.admin.plan.Forecast;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.plan.Step;
-import io.systole.admin.status.Progress;
+import io.systole.admin.progress.Progress;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Resource;

@@ -3,11 +3,12 @@ package io.systole.console.api;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.SavedCib;
 import io.systole.admin.agents.AgentDescription;
 import io.systole.admin.agents.AgentList;
 import io.systole.admin.checks.CheckResults;
 import io.systole.admin.checks.ClusterCheck;
+import io.systole.admin.cib.Redaction;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.file.Export;
 import io.systole.admin.incidents.Incidents;
 import io.systole.admin.listing.AclList;
@@ -21,23 +22,22 @@ import io.systole.admin.past.LookBack;
 import io.systole.admin.past.PastReasons;
 import io.systole.admin.past.PastStatus;
 import io.systole.admin.plan.PlanPreview;
+import io.systole.admin.problems.StatusReport;
 import io.systole.admin.rehearse.Rehearsal;
 import io.systole.admin.rules.RuleCheck;
 import io.systole.admin.rules.RuleResults;
-import io.systole.admin.secrets.Redaction;
 import io.systole.admin.secrets.SecretList;
 import io.systole.admin.status.AgentTrace;
+import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.admin.status.FenceHistory;
 import io.systole.admin.status.NodeList;
 import io.systole.admin.status.ResourceDefinition;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.ResourceList;
-import io.systole.admin.status.StatusReport;
 import io.systole.admin.timeline.Selection;
 import io.systole.admin.timeline.TimeSpan;
 import io.systole.admin.timeline.Timeline;
-import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.Visibility;
 import io.systole.admin.why.Reasons;
 import io.systole.cib.CibSection;
@@ -68,11 +68,11 @@ final class Questions {
           Question.of(
               "/nodes",
               "node list",
-              request -> NodeList.of(new CibQuestion.Summary().ask(request.session().cib()))),
+              request -> NodeList.of(request.session().cib().ask(new ClusterStatus.Summary()))),
           Question.of(
               "/resources",
               "resource list",
-              request -> ResourceList.of(new CibQuestion.Summary().ask(request.session().cib()))),
+              request -> ResourceList.of(request.session().cib().ask(new ClusterStatus.Summary()))),
           Question.of(
               "/resources/{id}",
               "resource show",
@@ -188,7 +188,10 @@ final class Questions {
   }
 
   private static PlanPreview plan(Request request) throws AdminException {
-    return new CibQuestion.Plan(Optional.empty(), origin(request)).ask(request.session().cib());
+    return request
+        .session()
+        .cib()
+        .ask(new PlanPreview.PlanQuestion(Optional.empty(), origin(request)));
   }
 
   private static ResourceGraph diagram(Request request) throws AdminException {

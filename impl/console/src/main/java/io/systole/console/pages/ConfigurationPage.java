@@ -6,7 +6,7 @@ import static io.systole.console.pages.Html.tag;
 import static io.systole.console.pages.Html.when;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.edits.SetOptions;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.pictures.Tone;

@@ -5,7 +5,7 @@ import static io.systole.console.pages.Html.tag;
 import static io.systole.console.pages.Html.when;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.pictures.Tone;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.timeline.EventTexts;

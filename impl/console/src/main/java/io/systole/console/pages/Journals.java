@@ -3,7 +3,7 @@ package io.systole.console.pages;
 import static io.systole.console.pages.Html.tag;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.incidents.Incident;
 import io.systole.admin.incidents.Incidents;
 import io.systole.admin.pictures.Tone;

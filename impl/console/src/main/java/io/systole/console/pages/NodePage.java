@@ -6,6 +6,7 @@ import static io.systole.console.pages.Html.tag;
 import static io.systole.console.pages.Html.when;
 
 import io.systole.admin.AdminException;
+import io.systole.admin.cib.Running;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.pictures.Tone;
@@ -16,7 +17,6 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ClusterStatus.Condition;
 import io.systole.admin.status.FenceDeviceTest;
 import io.systole.admin.status.NodeLoad;
-import io.systole.admin.status.Running;
 import io.systole.admin.status.ServiceStates;
 import io.systole.cib.SecretRule;
 import io.systole.cib.resources.SetKind;

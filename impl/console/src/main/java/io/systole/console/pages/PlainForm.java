@@ -7,8 +7,8 @@ import static io.systole.console.pages.Html.tag;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableSet;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.catalog.ActionField;
+import io.systole.admin.cib.CibFragments;
 import io.systole.console.actions.ActionType;
 import io.systole.console.http.Fields;
 import java.util.function.Function;

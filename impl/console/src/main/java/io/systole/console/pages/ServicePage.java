@@ -7,7 +7,7 @@ import static io.systole.console.pages.Html.when;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.file.CommandFile;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.pictures.ClusterDiagram;

@@ -7,24 +7,25 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
-import io.systole.admin.access.CibFragments;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.access.Session;
 import io.systole.admin.change.Rights;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.Redaction;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.failover.Failover;
-import io.systole.admin.plan.Forecast;
 import io.systole.admin.problems.Problem;
+import io.systole.admin.problems.ReportFilter;
+import io.systole.admin.problems.StatusReport;
+import io.systole.admin.progress.Progress;
 import io.systole.admin.rehearse.Failovers;
-import io.systole.admin.secrets.Redaction;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.DaemonStatus;
-import io.systole.admin.status.Progress;
 import io.systole.admin.status.ServiceStates;
-import io.systole.admin.status.StatusReport;
-import io.systole.admin.view.PlanFilter;
-import io.systole.admin.view.StatusFilter;
+import io.systole.admin.status.StatusFilter;
 import io.systole.admin.view.Visibility;
+import io.systole.admin.why.ReasonFilter;
 import io.systole.admin.why.Reasons;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
@@ -93,7 +94,7 @@ final class Situation {
     Supplier<Plan> plan =
         Suppliers.memoize(() -> Forecast.plan(cib, SavedCib.now(cib), Origin.LIVE));
     StatusFilter filter = new StatusFilter(visibility);
-    report = Suppliers.memoize(() -> filter.report(StatusReport.of(cib)));
+    report = Suppliers.memoize(() -> new ReportFilter(visibility).report(StatusReport.of(cib)));
     cluster = Suppliers.memoize(() -> read(seen));
     states =
         Suppliers.memoize(() ->
@@ -200,7 +201,7 @@ final class Situation {
   }
 
   Reasons reasons(String name) throws AdminException {
-    return new PlanFilter(visibility)
+    return new ReasonFilter(visibility)
         .reasons(explained.get(), Progress.NONE, name, Optional.empty());
   }
 

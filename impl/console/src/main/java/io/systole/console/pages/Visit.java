@@ -4,7 +4,7 @@ import static io.systole.console.pages.Html.attr;
 import static io.systole.console.pages.Html.tag;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.console.http.Fields;
 import io.systole.console.web.Cluster;
 import io.systole.console.web.Request;

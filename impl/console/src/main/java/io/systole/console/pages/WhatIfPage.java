@@ -12,7 +12,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.change.Action;
-import io.systole.admin.edits.Pairs;
+import io.systole.admin.cib.Pairs;
 import io.systole.admin.edits.SetOptions;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.pictures.PlanPicture;

@@ -5,8 +5,8 @@ import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
-import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.Session;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.Visibility;
 import io.systole.console.access.User;
@@ -134,8 +134,8 @@ public final class Cluster implements AutoCloseable {
         Session owner = session(OWNER, _ -> {})) {
       CibAccess access = own.cib();
       boolean restricted =
-          new CibQuestion.Extent()
-              .askIfRestricted(access)
+          access
+              .askIfRestricted(new CibQuestion.Extent())
               .filter(extent -> extent != Visibility.Extent.ALL)
               .isPresent();
       for (int tries = 1; ; tries++) {

@@ -2,9 +2,9 @@ package io.systole.tools.alerts;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.cib.Pairs;
 import io.systole.admin.edits.CreateAlert;
 import io.systole.admin.edits.DeleteObjects;
-import io.systole.admin.edits.Pairs;
 import io.systole.admin.listing.AlertList;
 import io.systole.cib.Shown;
 import io.systole.tools.Command;

@@ -4,12 +4,12 @@ import static io.systole.tools.LongOptions.flag;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.backup.Backup;
-import io.systole.admin.backup.BackupArchive;
-import io.systole.admin.backup.StoreBackup;
-import io.systole.admin.nodes.NodeFiles;
-import io.systole.admin.nodes.NodeMachine;
-import io.systole.admin.store.SavedStore;
+import io.systole.setup.backup.Backup;
+import io.systole.setup.backup.BackupArchive;
+import io.systole.setup.backup.SavedStore;
+import io.systole.setup.backup.StoreBackup;
+import io.systole.setup.nodes.NodeFiles;
+import io.systole.setup.nodes.NodeMachine;
 import io.systole.tools.Command;
 import io.systole.tools.Command.Example;
 import io.systole.tools.Command.Usage;

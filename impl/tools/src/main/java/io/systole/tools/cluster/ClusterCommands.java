@@ -3,7 +3,7 @@ package io.systole.tools.cluster;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.nodes.NodeProcess;
+import io.systole.setup.nodes.NodeProcess;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;

@@ -4,10 +4,10 @@ import static io.systole.tools.LongOptions.flag;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.nodes.NodeAddition;
-import io.systole.admin.nodes.NodeMachine;
-import io.systole.admin.nodes.Procedure;
-import io.systole.admin.nodes.Setup;
+import io.systole.setup.nodes.NodeAddition;
+import io.systole.setup.nodes.NodeMachine;
+import io.systole.setup.nodes.Procedure;
+import io.systole.setup.nodes.Setup;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command;
 import io.systole.tools.Context;

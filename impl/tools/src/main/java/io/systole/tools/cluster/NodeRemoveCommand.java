@@ -4,8 +4,8 @@ import static io.systole.tools.LongOptions.flag;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.nodes.NodeMachine;
-import io.systole.admin.nodes.NodeRemoval;
+import io.systole.setup.nodes.NodeMachine;
+import io.systole.setup.nodes.NodeRemoval;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command;
 import io.systole.tools.Context;

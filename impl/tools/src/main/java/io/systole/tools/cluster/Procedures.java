@@ -2,7 +2,7 @@ package io.systole.tools.cluster;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.nodes.Drain;
-import io.systole.admin.nodes.Procedure;
+import io.systole.setup.nodes.Procedure;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.Context;
 import io.systole.tools.LongOptions;

@@ -1,15 +1,15 @@
 package io.systole.tools.cluster;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.backup.Backup;
-import io.systole.admin.backup.BackupArchive;
-import io.systole.admin.backup.ConfigurationRestore;
-import io.systole.admin.backup.NodeRestore;
-import io.systole.admin.nodes.NodeMachine;
-import io.systole.admin.nodes.Procedure;
-import io.systole.admin.store.SavedStore;
 import io.systole.admin.store.StoreAdministration;
 import io.systole.node.config.DefaultConfiguration;
+import io.systole.setup.backup.Backup;
+import io.systole.setup.backup.BackupArchive;
+import io.systole.setup.backup.ConfigurationRestore;
+import io.systole.setup.backup.NodeRestore;
+import io.systole.setup.backup.SavedStore;
+import io.systole.setup.nodes.NodeMachine;
+import io.systole.setup.nodes.Procedure;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command;
 import io.systole.tools.Command.Usage;

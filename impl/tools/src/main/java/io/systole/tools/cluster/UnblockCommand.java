@@ -2,9 +2,9 @@ package io.systole.tools.cluster;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.nodes.NodeMachine;
-import io.systole.admin.nodes.Procedure;
-import io.systole.admin.nodes.Unblocking;
+import io.systole.setup.nodes.NodeMachine;
+import io.systole.setup.nodes.Procedure;
+import io.systole.setup.nodes.Unblocking;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command;
 import io.systole.tools.Confirmation;

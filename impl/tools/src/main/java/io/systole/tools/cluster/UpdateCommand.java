@@ -2,9 +2,9 @@ package io.systole.tools.cluster;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.nodes.NodePackage;
-import io.systole.admin.nodes.RollingUpdate;
 import io.systole.scheduler.state.Node;
+import io.systole.setup.nodes.NodePackage;
+import io.systole.setup.nodes.RollingUpdate;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command;
 import io.systole.tools.Context;

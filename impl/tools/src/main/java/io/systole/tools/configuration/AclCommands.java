@@ -3,7 +3,7 @@ package io.systole.tools.configuration;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.catalog.AccessActions;
 import io.systole.admin.listing.AclList;
 import io.systole.tools.Command;

@@ -2,10 +2,10 @@ package io.systole.tools.node;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
+import io.systole.admin.cib.CibFragments;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.tools.ActionSyntax;

@@ -6,7 +6,7 @@ import io.systole.admin.catalog.ActionDescription;
 import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.nodes.NodeActions;
-import io.systole.admin.nodes.NodeProcess;
+import io.systole.setup.nodes.NodeProcess;
 import io.systole.tools.ActionSyntax;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.ChangingCommand;

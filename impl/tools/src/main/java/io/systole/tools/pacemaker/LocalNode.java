@@ -2,7 +2,7 @@ package io.systole.tools.pacemaker;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.xml.Element;

@@ -2,9 +2,9 @@ package io.systole.tools.pacemaker;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.nodes.NodeReferences;
-import io.systole.admin.nodes.NodeRemoval;
 import io.systole.kernel.NodeName;
+import io.systole.setup.nodes.NodeReferences;
+import io.systole.setup.nodes.NodeRemoval;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.xml.Element;

@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.json.RecordJson;
 import io.systole.admin.rehearse.Group;
 import io.systole.admin.rehearse.Rehearsal;
@@ -104,7 +104,7 @@ public final class RehearseCommand implements ReadingCommand<Rehearsal.Findings>
             : SavedCib.read(context.oneArgument(line, "CIB"));
     if (line.getArgList().isEmpty()
         && !line.hasOption("cib")
-        && new CibQuestion.Extent().ask(context.cib(), cib) == Visibility.Extent.PART) {
+        && context.cib().ask(new CibQuestion.Extent(), cib) == Visibility.Extent.PART) {
       throw Visibility.refusal("a rehearsal");
     }
     Optional<String> refusal = SavedCib.refusal(cib);

@@ -3,7 +3,7 @@ package io.systole.tools.resource;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.actions.ChangeWarnings;
+import io.systole.admin.advice.ChangeWarnings;
 import io.systole.admin.catalog.ResourceEdits;
 import io.systole.admin.change.Changes;
 import io.systole.admin.edits.CreateResource;

@@ -1,7 +1,7 @@
 package io.systole.tools.simulate;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.SavedCib;
 import io.systole.scheduler.Origin;
 import io.systole.tools.Context;
 import io.systole.xml.Element;

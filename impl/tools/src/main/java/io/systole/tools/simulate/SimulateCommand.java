@@ -2,7 +2,7 @@ package io.systole.tools.simulate;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.plan.SimulationResult;
+import io.systole.admin.simulate.SimulationResult;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.JsonOutput;

@@ -4,9 +4,8 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.access.SavedCib;
-import io.systole.admin.plan.SimulationResult;
-import io.systole.admin.view.CibQuestion;
+import io.systole.admin.cib.SavedCib;
+import io.systole.admin.simulate.SimulationResult;
 import io.systole.posix.PrivateFiles;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
@@ -66,7 +65,7 @@ final class SimulateRun {
     Element cib = CibSource.of(context, line);
     Optional<SimulationResult> real =
         request.origin() == Origin.LIVE
-            ? new CibQuestion.Simulated(request).askIfRestricted(context.cib())
+            ? context.cib().askIfRestricted(new SimulationResult.Simulated(request))
             : Optional.empty();
     // A part of a valid CIB need not be valid.
     Optional<String> refusal = real.isEmpty() ? refusal(cib) : Optional.empty();

@@ -2,8 +2,8 @@ package io.systole.tools.status;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.NodeList;
-import io.systole.admin.view.CibQuestion;
 import io.systole.tools.Context;
 import io.systole.tools.ReadingCommand;
 import org.apache.commons.cli.CommandLine;
@@ -31,7 +31,7 @@ public final class NodeListCommand implements ReadingCommand<NodeList> {
   @Override
   public NodeList ask(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
-    return NodeList.of(new CibQuestion.Summary().ask(context.cib()));
+    return NodeList.of(context.cib().ask(new ClusterStatus.Summary()));
   }
 
   @Override

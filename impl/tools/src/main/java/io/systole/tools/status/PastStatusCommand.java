@@ -3,7 +3,7 @@ package io.systole.tools.status;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.past.PastStatus;
-import io.systole.admin.past.Source;
+import io.systole.admin.snapshots.Source;
 import io.systole.kernel.PlainText;
 import io.systole.tools.Command;
 import io.systole.tools.Context;

@@ -2,9 +2,9 @@ package io.systole.tools.status;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.admin.status.ResourceList;
-import io.systole.admin.view.CibQuestion;
 import io.systole.tools.Context;
 import io.systole.tools.ReadingCommand;
 import java.util.stream.Collectors;
@@ -33,7 +33,7 @@ public final class ResourceListCommand implements ReadingCommand<ResourceList> {
   @Override
   public ResourceList ask(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
-    return ResourceList.of(new CibQuestion.Summary().ask(context.cib()));
+    return ResourceList.of(context.cib().ask(new ClusterStatus.Summary()));
   }
 
   @Override

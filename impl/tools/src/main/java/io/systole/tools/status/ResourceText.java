@@ -1,9 +1,9 @@
 package io.systole.tools.status;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.agents.AgentCatalog;
-import io.systole.admin.edits.Pairs;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.Pairs;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.settings.Setting;
 import io.systole.admin.status.ResourceDefinition;

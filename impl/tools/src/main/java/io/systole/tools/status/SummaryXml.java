@@ -1,6 +1,7 @@
 package io.systole.tools.status;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.progress.RunningOperation;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ClusterStatus.Condition;
 import io.systole.admin.status.ClusterStatus.Node;
@@ -8,7 +9,6 @@ import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.admin.status.ClusterStatus.Role;
 import io.systole.admin.status.DaemonStatus.AlertResult;
 import io.systole.admin.status.FenceDeviceTest;
-import io.systole.admin.status.RunningOperation;
 import io.systole.xml.Element;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.systole.tools.store;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.backup.BackupArchive;
-import io.systole.admin.store.SavedStore;
 import io.systole.admin.store.StoreAdministration;
 import io.systole.admin.store.StoreStatus;
+import io.systole.setup.backup.BackupArchive;
+import io.systole.setup.backup.SavedStore;
 import io.systole.tools.Command;
 import io.systole.tools.Command.Usage;
 import io.systole.tools.Confirmation;
@@ -63,7 +63,7 @@ public final class StoreRestoreCommand implements Command {
 
   /** Restores, and prints the result. */
   public static void restore(Context context, SavedStore saved) throws AdminException {
-    long revision = new StoreAdministration(context).restore(saved);
+    long revision = saved.restore(context);
     context.terminal().line("The store is restored. Its revision is now " + revision + ".");
   }
 }

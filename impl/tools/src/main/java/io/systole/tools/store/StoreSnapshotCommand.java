@@ -1,9 +1,8 @@
 package io.systole.tools.store;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.backup.BackupArchive;
-import io.systole.admin.store.SavedStore;
-import io.systole.admin.store.StoreAdministration;
+import io.systole.setup.backup.BackupArchive;
+import io.systole.setup.backup.SavedStore;
 import io.systole.tools.Command;
 import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
@@ -31,7 +30,7 @@ public final class StoreSnapshotCommand implements Command {
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     Path file = Path.of(context.oneArgument(line, "FILE"));
     BackupArchive.checkTarget(file, line.hasOption("force"));
-    SavedStore saved = new StoreAdministration(context).save(file, line.hasOption("local"));
+    SavedStore saved = SavedStore.save(context, file, line.hasOption("local"));
     context.terminal().line(file + " has " + saved.text());
     return ExitCode.OK;
   }

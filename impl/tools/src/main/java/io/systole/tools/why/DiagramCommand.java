@@ -2,10 +2,9 @@ package io.systole.tools.why;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.pictures.ClusterDiagram;
 import io.systole.admin.status.ResourceGraph;
-import io.systole.admin.view.CibQuestion;
 import io.systole.scheduler.Origin;
 import io.systole.tools.Context;
 import io.systole.tools.ReadingCommand;
@@ -53,7 +52,7 @@ public final class DiagramCommand implements ReadingCommand<ResourceGraph> {
     Element cib = CibSource.named(context, line);
     ResourceGraph graph =
         CibSource.origin(line) == Origin.LIVE
-            ? new CibQuestion.Graph().ask(context.cib(), cib)
+            ? context.cib().ask(new ResourceGraph.Graph(), cib)
             : ResourceGraph.of(cib, SavedCib.now(cib));
     return resource.isPresent() ? graph.around(resource.get()) : graph;
   }

@@ -2,7 +2,7 @@ package io.systole.tools.why;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.past.PastReasons;
-import io.systole.admin.past.Source;
+import io.systole.admin.snapshots.Source;
 import io.systole.admin.timeline.EventTexts;
 import io.systole.kernel.PlainText;
 import io.systole.tools.Command;

@@ -2,9 +2,9 @@ package io.systole.tools.why;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.pictures.PlanPicture;
-import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.ProposedChange;
 import io.systole.admin.view.CibQuestion;
@@ -72,14 +72,14 @@ public final class PlanCommand implements ReadingCommand<PlanPreview> {
     Optional<Element> change = file == null ? Optional.empty() : Optional.of(change(file));
     Origin origin = CibSource.origin(line);
     if (origin == Origin.LIVE
-        && new CibQuestion.Extent().ask(context.cib(), cib) != Visibility.Extent.ALL) {
+        && context.cib().ask(new CibQuestion.Extent(), cib) != Visibility.Extent.ALL) {
       if (PictureFile.isAsked(line)) {
         PictureFile.write(
             line,
             PlanPicture.of(
-                new CibQuestion.Sketched(change).ask(context.cib()), change.isPresent()));
+                context.cib().ask(new PlanPicture.Sketched(change)), change.isPresent()));
       }
-      return new CibQuestion.Plan(change, origin).ask(context.cib());
+      return context.cib().ask(new PlanPreview.PlanQuestion(change, origin));
     }
     long now = SavedCib.now(cib);
     Plan before = Forecast.plan(cib, now, origin);

@@ -2,9 +2,8 @@ package io.systole.tools.why;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.SavedCib;
-import io.systole.admin.status.StatusReport;
-import io.systole.admin.view.CibQuestion;
+import io.systole.admin.cib.SavedCib;
+import io.systole.admin.problems.StatusReport;
 import io.systole.admin.view.CibView;
 import io.systole.admin.why.Reasons;
 import io.systole.scheduler.Origin;
@@ -90,7 +89,7 @@ public final class WhyCommand implements ReadingCommand<Reasons>, LooksBack {
       return Reasons.ask(context, name, onNode, origin);
     }
     Element cib = CibSource.named(context, line);
-    return new CibQuestion.Why(name, onNode, origin, List.of())
+    return new Reasons.WhyQuestion(name, onNode, origin, List.of())
         .answer(CibView.of(cib))
         .with(StatusReport.at(cib, SavedCib.now(cib)));
   }

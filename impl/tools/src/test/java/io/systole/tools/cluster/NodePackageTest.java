@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.nodes.NodePackage;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;
+import io.systole.setup.nodes.NodePackage;
 import io.systole.tools.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.nodes.Setup;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.kernel.NodeName;
+import io.systole.setup.nodes.Setup;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
 import java.nio.file.Files;

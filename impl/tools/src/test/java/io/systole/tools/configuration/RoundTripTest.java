@@ -7,7 +7,7 @@ import com.google.common.base.Ascii;
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
 import io.systole.admin.InputFiles;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.change.Changes;
 import io.systole.admin.file.Apply;
 import io.systole.admin.file.WantedConfiguration;

@@ -9,7 +9,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.ObjectArrays;
 import com.google.common.collect.Sets;
 import com.google.common.collect.TreeMultiset;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.SavedCib;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.values.Score;
 import io.systole.kernel.trace.Canonical;

@@ -3,7 +3,7 @@ package io.systole.tools.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.systole.admin.secrets.Redaction;
+import io.systole.admin.cib.Redaction;
 import io.systole.admin.timeline.TimeSpan;
 import io.systole.testing.LoneNode;
 import io.systole.testing.cibs.SampleCluster;

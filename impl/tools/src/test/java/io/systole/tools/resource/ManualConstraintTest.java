@@ -2,7 +2,7 @@ package io.systole.tools.resource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.testing.LoneNode;
 import io.systole.tools.ExitCode;
 import io.systole.tools.FileCommands;

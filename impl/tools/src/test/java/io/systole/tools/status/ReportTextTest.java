@@ -3,10 +3,10 @@ package io.systole.tools.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.problems.StatusReport;
 import io.systole.admin.status.DaemonStatus;
 import io.systole.admin.status.DaemonStatus.AlertResult;
 import io.systole.admin.status.FailingFencing;
-import io.systole.admin.status.StatusReport;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;

@@ -4,8 +4,8 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Ascii;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.attributes.AttributeHome;
+import io.systole.admin.cib.CibFragments;
 import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;

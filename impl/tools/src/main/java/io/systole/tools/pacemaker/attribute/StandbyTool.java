@@ -2,7 +2,7 @@ package io.systole.tools.pacemaker.attribute;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.pacemaker.LocalNode;

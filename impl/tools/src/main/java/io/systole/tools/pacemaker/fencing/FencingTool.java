@@ -3,7 +3,7 @@ package io.systole.tools.pacemaker.fencing;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.admin.nodes.NodeFencing;
 import io.systole.agents.FenceDevice;
 import io.systole.tools.Context;

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Version;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.DisplayedPart;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
@@ -57,7 +56,10 @@ record MonitorDisplay(
 
   /** For a user with access lists, the states are read from the whole CIB. */
   static Element displayed(CibAccess access, Element read) throws AdminException {
-    return new CibQuestion.Displayed().askIfRestricted(access).map(DisplayedPart::cib).orElse(read);
+    return access
+        .askIfRestricted(new DisplayedPart.Displayed())
+        .map(DisplayedPart::cib)
+        .orElse(read);
   }
 
   /** Returns the status of the command, which only a warning for Nagios makes other than 0. */

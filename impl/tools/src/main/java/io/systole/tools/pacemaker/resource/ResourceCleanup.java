@@ -2,7 +2,7 @@ package io.systole.tools.pacemaker.resource;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.Cleanup;
-import io.systole.admin.status.Running;
+import io.systole.admin.cib.Running;
 import io.systole.cib.FailCountKey;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;

@@ -3,11 +3,11 @@ package io.systole.tools.pacemaker.resource;
 import static com.google.common.base.Strings.lenientFormat;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
-import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.actions.ReportedFailure;
 import io.systole.admin.actions.Restart;
 import io.systole.admin.change.Changes;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.status.WaitForIdle;
 import io.systole.scheduler.state.Node;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;

@@ -4,7 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.status.Running;
+import io.systole.admin.cib.Running;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.ResourceOption;
 import io.systole.scheduler.display.ResourceListing;

@@ -1,0 +1,26 @@
+package io.systole.admin.advice;
+
+import io.systole.admin.Caller;
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.xml.Element;
+
+/** Sends the warnings about an accepted change to its caller. */
+public record ChangeAdvice(Caller caller, AgentCatalog agents) {
+
+  /** Whether a change can cause a warning. Only then the CIB is read before and after it. */
+  public boolean concerns(Element change) {
+    return caller.takesAdvice() || MaintenanceEnd.isPossible(change);
+  }
+
+  public void changed(Element before, Element after) {
+    if (caller.takesAdvice()) {
+      ChangeWarnings.of(agents, before, after).forEach(caller.notices());
+    }
+    modified(before, after);
+  }
+
+  /** Warns only of the end of maintenance. */
+  public void modified(Element before, Element after) {
+    MaintenanceEnd.warning(before, after).forEach(caller.notices());
+  }
+}

@@ -1,0 +1,71 @@
+package io.systole.admin.advice;
+
+import io.systole.admin.cib.Forecast;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.simulate.PlanDifference;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Warns if a change hands resources back to the cluster, and the cluster does not leave them so.
+ */
+public final class MaintenanceEnd {
+
+  private static final int MAX_LINES = 20;
+
+  private MaintenanceEnd() {}
+
+  /** Whether a change names an option that ends maintenance. Other changes need no plan. */
+  public static boolean isPossible(Element change) {
+    return change
+        .descendants()
+        .flatMap(element -> Stream.of(element.id(), element.attribute("name", "")))
+        .anyMatch(name -> name.contains("maintenance") || name.contains("is-managed"));
+  }
+
+  /**
+   * The lines of the warning; none if no resource is managed again, or if nothing is to be done.
+   */
+  public static List<String> warning(Element before, Element after) {
+    ClusterState was = Services.present(before);
+    Set<String> unmanaged = unmanaged(was);
+    if (unmanaged.isEmpty()) {
+      return List.of();
+    }
+    // The status is the one from before: the cluster may have begun to act by now.
+    Element handedBack =
+        after
+            .withoutChildren(child -> child.is("status"))
+            .plus(before.child("status").orElseGet(() -> Element.of("status")));
+    Plan plan = Forecast.plan(handedBack, was.now(), Origin.LIVE);
+    boolean ended = !unmanaged(plan.cluster()).containsAll(unmanaged);
+    List<String> steps = ended ? PlanDifference.lines(plan, _ -> true) : List.of();
+    if (steps.isEmpty()) {
+      return steps;
+    }
+    Stream<String> more =
+        steps.size() > MAX_LINES
+            ? Stream.of("and " + (steps.size() - MAX_LINES) + " more")
+            : Stream.empty();
+    return Stream.concat(
+            Stream.of("warning: resources are managed again, and the cluster will now do this:"),
+            Stream.concat(steps.stream().limit(MAX_LINES), more).map(step -> "  " + step))
+        .toList();
+  }
+
+  /** The resources that are unmanaged, and the nodes in maintenance. */
+  private static Set<String> unmanaged(ClusterState cluster) {
+    return Stream.concat(
+            cluster.resources().stream().filter(one -> !one.status().managed()).map(Resource::id),
+            cluster.nodes().stream().filter(Node::maintenance).map(node -> "node " + node.name()))
+        .collect(Collectors.toSet());
+  }
+}

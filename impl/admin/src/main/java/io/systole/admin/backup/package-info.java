@@ -1,5 +1,0 @@
-/** Saves everything that a cluster needs in one archive, and restores it. */
-@NullMarked
-package io.systole.admin.backup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,36 @@
+package io.systole.admin.cib;
+
+import io.systole.admin.AdminException;
+import io.systole.cib.EditFault;
+
+/** The kind of failure for each refusal of a change. */
+public final class CibCodes {
+
+  /** The prefix of the CIB manager's error codes which mean that an edit is impossible. */
+  private static final String EDIT_FAULT = "edit-";
+
+  private CibCodes() {}
+
+  /** By the code of the CIB manager's answer. */
+  public static AdminException.Kind kind(String code) {
+    if (code.equals("permission-denied")) {
+      return AdminException.Kind.NOT_ALLOWED;
+    }
+    return code.startsWith(EDIT_FAULT)
+        ? EditFault.of(code.substring(EDIT_FAULT.length()))
+            .map(CibCodes::kind)
+            .orElse(AdminException.Kind.ERROR)
+        : AdminException.Kind.ERROR;
+  }
+
+  public static AdminException.Kind kind(EditFault fault) {
+    return switch (fault) {
+      case MISSING -> AdminException.Kind.NO_SUCH;
+      case EXISTS -> AdminException.Kind.EXISTS;
+      case OUTDATED -> AdminException.Kind.OLD;
+      case INVALID -> AdminException.Kind.CONFIGURATION;
+      case DENIED -> AdminException.Kind.NOT_ALLOWED;
+      case NONSENSE -> AdminException.Kind.ERROR;
+    };
+  }
+}

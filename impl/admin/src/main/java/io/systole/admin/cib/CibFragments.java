@@ -1,0 +1,220 @@
+package io.systole.admin.cib;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.cib.Cib;
+import io.systole.cib.CibEdit;
+import io.systole.cib.CibEdits;
+import io.systole.cib.CibException;
+import io.systole.cib.EditResult;
+import io.systole.cib.NodeState;
+import io.systole.cib.UtilizationAttributes;
+import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.cib.resources.NodeDefinition;
+import io.systole.cib.xpath.CibXPath;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds elements in a CIB and makes the fragments by which they are changed. */
+public final class CibFragments {
+
+  private CibFragments() {}
+
+  /** The ids of all resources, in the order of the configuration. */
+  public static ImmutableList<String> resourceIds(Element cib) {
+    return resources(cib)
+        .descendants()
+        .filter(CibFragments::isResource)
+        .map(Element::id)
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  /** The names of all configured nodes. */
+  public static ImmutableList<String> nodeNames(Element cib) {
+    return nodes(cib)
+        .map(node -> node.attribute("uname", node.id()))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  /**
+   * The {@code <node>} of each node. A remote node has none until it is given an attribute; one is
+   * made up.
+   */
+  public static Stream<Element> nodes(Element cib) {
+    return cib.child("configuration").stream()
+        .flatMap(configuration -> NodeDefinition.all(configuration).stream())
+        .map(node ->
+            node.listed()
+                .orElseGet(() ->
+                    Element.of("node", "id", node.id(), "uname", node.name(), "type", "remote")));
+  }
+
+  /** The node of that name, in any letter case. */
+  public static Optional<Element> node(Element cib, String name) {
+    return nodes(cib)
+        .filter(node -> NodeName.same(node.attribute("uname", node.id()), name))
+        .findFirst();
+  }
+
+  /** A node's name as the CIB spells it, or as it is given if the CIB has no such node. */
+  public static String spelling(Element cib, String name) {
+    return node(cib, name).map(node -> node.attribute("uname", node.id())).orElse(name);
+  }
+
+  /** A node's name as the CIB spells it. Fails if the CIB has no such node. */
+  public static String knownNode(Element cib, String name) throws AdminException {
+    if (node(cib, name).isEmpty()) {
+      throw AdminException.noSuch("node", name, nodeNames(cib));
+    }
+    return spelling(cib, name);
+  }
+
+  /** Whether a node has an attribute that lasts until it leaves, and counts more than others. */
+  public static boolean isSetUntilReboot(Element cib, String nodeId, String attribute) {
+    return cib.at("status").stream()
+        .flatMap(status -> status.children("node_state").stream())
+        .filter(state -> state.id().equals(nodeId))
+        .flatMap(state -> state.children("transient_attributes").stream())
+        .flatMap(Element::descendants)
+        .anyMatch(
+            element -> element.is("nvpair") && element.attribute("name", "").equals(attribute));
+  }
+
+  /** All location constraints of a CIB. */
+  public static Stream<Element> locations(Element cib) {
+    return cib.at("configuration", "constraints").stream()
+        .flatMap(all -> all.children("rsc_location").stream());
+  }
+
+  /** The resource of that id. */
+  public static Optional<Element> resource(Element cib, String id) {
+    return resources(cib)
+        .descendants()
+        .filter(CibFragments::isResource)
+        .filter(element -> element.id().equals(id))
+        .findFirst();
+  }
+
+  /** A resource and the resources around it, the outermost first; empty if there is none. */
+  public static List<Element> path(Element cib, String id) {
+    List<Element> path = new ArrayList<>();
+    for (Element top : resources(cib).children()) {
+      if (descend(top, id, path)) {
+        break;
+      }
+    }
+    return path;
+  }
+
+  public static boolean isResource(Element element) {
+    return switch (element.name()) {
+      case "primitive", "group", "clone", "master", "bundle" -> true;
+      default -> false;
+    };
+  }
+
+  /** A name and value in a set of {@code owner}, in the place where the name stands already. */
+  public static Element attribute(Element owner, String setName, String name, String value) {
+    ImmutableList<Element> sets = owner.children(setName);
+    for (Element set : sets) {
+      for (Element pair : set.children("nvpair")) {
+        if (pair.attribute("name", "").equals(name)) {
+          return bare(set).plus(pair(pair.id(), name, value));
+        }
+      }
+    }
+    String setId = sets.isEmpty() ? owner.id() + "-" + setName : sets.getFirst().id();
+    return Element.of(setName, "id", setId).plus(pair(pairId(setId, name), name, value));
+  }
+
+  /** The element that holds a name and value in a set of {@code owner}, if there is one. */
+  public static Optional<Element> pair(Element owner, String setName, String name) {
+    return owner.children(setName).stream()
+        .flatMap(set -> set.children("nvpair").stream())
+        .filter(pair -> pair.attribute("name", "").equals(name))
+        .findFirst();
+  }
+
+  /** An id for a new pair, without the characters of its name that an id can't have. */
+  public static String pairId(String set, String name) {
+    return set + "-" + name.replaceAll("[^\\p{L}0-9_.-]", ".");
+  }
+
+  /** The edit that gives a node a transient attribute, or takes it away. */
+  public static Element transientAttribute(
+      Element cib, String node, String attribute, Optional<String> value) {
+    String kind = UtilizationAttributes.set(attribute);
+    String name = UtilizationAttributes.nameInSet(attribute);
+    if (value.isEmpty()) {
+      String pair = "//" + kind + "/nvpair[@name=" + CibXPath.quoted(name) + "]";
+      return Element.of("delete", "xpath", NodeState.path(node) + pair);
+    }
+    String id = node(cib, node).map(Element::id).orElse(node);
+    Element known =
+        cib.at("status").stream()
+            .flatMap(status -> status.children("node_state").stream())
+            .filter(state -> state.id().equals(id))
+            .flatMap(state -> state.children("transient_attributes").stream())
+            .findFirst()
+            .orElse(Element.of("transient_attributes", "id", id));
+    Element set =
+        attribute(
+            known.plus(Element.of(kind, "id", UtilizationAttributes.setId(id, attribute))),
+            kind,
+            name,
+            value.get());
+    return Element.of("modify", "section", "status", "create", "true")
+        .plus(Element.of("node_state", "id", id, "uname", node).plus(bare(known).plus(set)));
+  }
+
+  private static Element pair(String id, String name, String value) {
+    return Element.of("nvpair", "id", id, "name", name, "value", value);
+  }
+
+  private static Element resources(Element cib) {
+    return cib.at("configuration", "resources").orElse(Element.of("resources"));
+  }
+
+  private static Element bare(Element element) {
+    return Element.of(element.name(), "id", element.id());
+  }
+
+  private static boolean descend(Element here, String id, List<Element> path) {
+    path.add(here);
+    if (here.id().equals(id)) {
+      return true;
+    }
+    for (Element child : here.children()) {
+      if (isResource(child) && descend(child, id, path)) {
+        return true;
+      }
+    }
+    path.removeLast();
+    return false;
+  }
+
+  /** Whether a set of pairs always counts, lasts, and is no reference to another. */
+  public static boolean isPlainSet(Element set) {
+    return set.has("id") && set.child("rule").isEmpty() && !ConfigurationFile.isSetOfCluster(set);
+  }
+
+  /** A copy of a CIB with a fragment merged into a section. */
+  public static Element merged(Element cib, String section, Element fragment)
+      throws AdminException {
+    try {
+      return switch (CibEdits.apply(
+          Cib.of(cib), ImmutableList.of(new CibEdit.Modify(section, fragment, true)))) {
+        case EditResult.Applied applied -> applied.cib().root();
+        case EditResult.Refused refused ->
+            throw new AdminException(Kind.DATA, refused.reason(), refused.remedy());
+      };
+    } catch (CibException e) {
+      throw new AdminException(Kind.DATA, e.getMessage(), "Mend the CIB first.");
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package io.systole.admin.cib;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.cib.SecretNames;
+import io.systole.cib.SecretRule;
+import io.systole.node.secrets.Secrets;
+import io.systole.xml.Element;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Removes secrets: by {@link SecretRule}, and wherever else their values appear. */
+public final class Redaction {
+  /** Shorter values would hide ordinary words and numbers. */
+  private static final int SHORTEST = 4;
+
+  /** The attributes of a CIB in which people and agents may repeat a secret. */
+  private static final ImmutableList<String> FREE_TEXTS =
+      ImmutableList.of("value", "exit-reason", "description", "options", "run-command");
+
+  private final Set<String> values =
+      new TreeSet<>(
+          Comparator.comparingInt(String::length)
+              .reversed()
+              .thenComparing(Comparator.naturalOrder()));
+
+  private final SecretRule rule;
+
+  /**
+   * @param further the names that are secret beside those of {@link SecretNames}
+   */
+  public Redaction(Predicate<String> further) {
+    rule = new SecretRule(further);
+  }
+
+  public boolean isSecret(String name) {
+    return rule.isSecret(name);
+  }
+
+  void learn(String secret) {
+    if (secret.length() >= SHORTEST && !secret.equals(Secrets.ELSEWHERE)) {
+      values.add(secret);
+    }
+  }
+
+  /** Learns the secrets that are stored in a folder. */
+  public void learnFiles(Path folder) throws AdminException {
+    try (Stream<Path> all = Files.notExists(folder) ? Stream.empty() : Files.walk(folder)) {
+      for (Path file : all.filter(Files::isRegularFile).toList()) {
+        learn(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip());
+      }
+    } catch (IOException | UncheckedIOException e) {
+      throw new AdminException(
+          Kind.NOT_ALLOWED,
+          "the secrets can't be read, so they could not be hidden: " + e,
+          "Run this as root.");
+    }
+  }
+
+  /** A CIB without its secrets, which are learned, and without the digests that include them. */
+  public Element of(Element element) {
+    learnAll(element);
+    return hidden(element);
+  }
+
+  /** Learns the secrets of a CIB. */
+  public void learnAll(Element element) {
+    element.descendants().flatMap(part -> rule.secrets(part).stream()).forEach(this::learn);
+  }
+
+  /**
+   * A CIB that can still be planned, without the secrets in its parameters and free texts. The
+   * caller has to replace its digests. Ids and names stay, also if a password is the same word.
+   */
+  public Element values(Element cib) {
+    learnAll(cib);
+    return hiddenValues(cib, false);
+  }
+
+  /** A CIB that keeps its secrets, but does not repeat them in the reasons of failures. */
+  public Element exitReasons(Element cib) {
+    learnAll(cib);
+    return hiddenReasons(cib);
+  }
+
+  public String of(String text) {
+    String open = text;
+    for (String value : values) {
+      open = open.replace(value, SecretNames.HIDDEN);
+    }
+    return rule.text(open);
+  }
+
+  private Element hiddenReasons(Element element) {
+    Element open =
+        element.withChildren(element.children().stream().map(this::hiddenReasons).toList());
+    return open.attribute("exit-reason")
+        .map(reason -> open.with("exit-reason", of(reason)))
+        .orElse(open);
+  }
+
+  private Element hiddenValues(Element element, boolean inSet) {
+    boolean set = element.is("instance_attributes");
+    Element open =
+        rule.attributes(element)
+            .withChildren(element.children().stream().map(one -> hiddenValues(one, set)).toList());
+    for (String name : FREE_TEXTS) {
+      if (open.has(name) && (inSet || open.is("recipient") || !name.equals("value"))) {
+        open = open.with(name, of(open.attribute(name, "")));
+      }
+    }
+    return open.text().isEmpty() ? open : open.toBuilder().text(of(open.text())).build();
+  }
+
+  private Element hidden(Element element) {
+    Element open =
+        rule.attributes(element)
+            .withChildren(element.children().stream().map(this::hidden).toList());
+    if (open.attribute("name", "").matches("#digests-(all|secure)")) {
+      return open.with("value", SecretNames.HIDDEN);
+    }
+    return open.attribute("exit-reason")
+        .map(reason -> open.with("exit-reason", of(reason)))
+        .orElse(open)
+        .without("op-digest")
+        .without("op-restart-digest")
+        .without("op-secure-digest");
+  }
+}

@@ -1,0 +1,30 @@
+package io.systole.admin.failover;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.shell.Shell;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The votes that the running Corosync counts, and those that it needs and expects. */
+public record CorosyncVotes(int present, int quorum, int expected) {
+
+  /** Asks the Corosync of a machine. */
+  public static CorosyncVotes of(Shell machine) throws AdminException {
+    // The status is not 0 without quorum.
+    String text = machine.must("corosync-quorumtool -s 2>&1 || true");
+    return new CorosyncVotes(
+        number(text, "Total votes"), number(text, "Quorum"), number(text, "Expected votes"));
+  }
+
+  private static int number(String text, String label) throws AdminException {
+    Matcher matcher = Pattern.compile("(?m)^" + label + ": +(\\d{1,9})").matcher(text);
+    if (!matcher.find()) {
+      throw new AdminException(
+          Kind.UNAVAILABLE,
+          "corosync-quorumtool reports no votes: " + text.strip(),
+          "Start the cluster on this node: systole cluster start");
+    }
+    return Integer.parseInt(matcher.group(1));
+  }
+}

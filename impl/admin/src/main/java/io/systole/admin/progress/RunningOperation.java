@@ -1,0 +1,168 @@
+package io.systole.admin.progress;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.CaseFormat;
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.cib.Running;
+import io.systole.admin.cib.SavedCib;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.RunningOperations;
+import io.systole.cib.values.Values;
+import io.systole.kernel.PlainText;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.OperationMeta;
+import io.systole.xml.Element;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An operation that has been ordered and has no result yet.
+ *
+ * @param resource the instances of an anonymous clone share one id
+ * @param operation the action of the agent, such as {@code migrate_to}
+ * @param migration its ends, if the operation is {@code migrate_to} or {@code migrate_from}
+ * @param notification such as {@code pre-promote}, if that is known
+ * @param since by the clock of the node that has recorded it
+ * @param elapsedSeconds never negative; 0 if {@code since} is not known
+ * @param timeoutMillis after which it fails
+ */
+public record RunningOperation(
+    String resource,
+    String operation,
+    Activity activity,
+    String node,
+    Optional<Migration> migration,
+    Optional<String> notification,
+    Optional<Instant> since,
+    long elapsedSeconds,
+    long timeoutMillis) {
+
+  /** The kind of an operation, in one word. */
+  public enum Activity {
+    STARTING,
+    STOPPING,
+    PROMOTING,
+    DEMOTING,
+    MIGRATING,
+    RELOADING,
+    NOTIFYING,
+    PROBING;
+
+    /** Such as "Starting". */
+    public String word() {
+      return CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, name());
+    }
+
+    /** Whether the role or the place of the resource changes. */
+    public boolean changesRole() {
+      return this != RELOADING && this != NOTIFYING && this != PROBING;
+    }
+
+    private static Optional<Activity> of(String operation) {
+      return switch (operation) {
+        case "start" -> Optional.of(STARTING);
+        case "stop" -> Optional.of(STOPPING);
+        case "promote" -> Optional.of(PROMOTING);
+        case "demote" -> Optional.of(DEMOTING);
+        case "migrate_to", "migrate_from" -> Optional.of(MIGRATING);
+        case "reload", "reload-agent" -> Optional.of(RELOADING);
+        case "notify" -> Optional.of(NOTIFYING);
+        case "monitor" -> Optional.of(PROBING);
+        default -> Optional.empty();
+      };
+    }
+  }
+
+  /** The nodes of a live migration. */
+  public record Migration(String source, String target) {}
+
+  /** The operations that a CIB shows on the online nodes of its cluster, the oldest first. */
+  public static ImmutableList<RunningOperation> in(Element cib, ClusterState cluster) {
+    return RunningOperations.in(cib).stream()
+        .sorted(Comparator.comparingLong(one -> one.details().sinceSeconds()))
+        .flatMap(one -> of(one, cluster).stream())
+        .collect(toImmutableList());
+  }
+
+  /** Whether it runs on that node, or migrates from it or to it. */
+  public boolean concerns(String name) {
+    return node.equals(name)
+        || migration
+            .filter(ends -> ends.source.equals(name) || ends.target.equals(name))
+            .isPresent();
+  }
+
+  /** Such as "db is starting on node2 for 3 min of at most 10". */
+  public String sentence() {
+    return PlainText.line(resource) + " is " + text();
+  }
+
+  /** Such as "starting on node2 for 3 min of at most 10". */
+  public String text() {
+    return PlainText.line(
+        Ascii.toLowerCase(activity.name())
+            + notification.map(type -> " (" + type + ")").orElse("")
+            + migration
+                .map(ends -> " from " + ends.source + " to " + ends.target)
+                .orElse(" on " + node)
+            + (since.isPresent() ? " for " + times() : ""));
+  }
+
+  /** The limit is exact, and has a unit only if that differs from the unit of the elapsed time. */
+  private String times() {
+    long limit = Math.ceilDiv(timeoutMillis, 1000);
+    if (limit < 120 || limit % 60 != 0) {
+      return elapsedSeconds + " s of at most " + limit;
+    }
+    return elapsedSeconds < 60
+        ? elapsedSeconds + " s of at most " + limit / 60 + " min"
+        : elapsedSeconds / 60 + " min of at most " + limit / 60;
+  }
+
+  private static Optional<RunningOperation> of(Intent intent, ClusterState cluster) {
+    Intent.Call call = intent.call();
+    Node node = cluster.node(call.node().value());
+    Optional<Long> timeout = timeoutMillis(intent, cluster);
+    if (node == null || !node.online() || timeout.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Long> since =
+        Optional.of(intent.details().sinceSeconds())
+            .filter(time -> time > 0 && time <= Instant.MAX.getEpochSecond());
+    long now = cluster.cib().has("execution-date") ? SavedCib.now(cluster.cib()) : cluster.now();
+    return Activity.of(call.operation())
+        .map(activity ->
+            new RunningOperation(
+                call.resource(),
+                call.operation(),
+                activity,
+                node.name(),
+                Optional.of(
+                        new Migration(intent.meta("migrate_source"), intent.meta("migrate_target")))
+                    .filter(ends -> call.migrates() && !ends.target.isEmpty()),
+                Optional.of(intent.meta("notify_type"))
+                    .filter(type -> call.is("notify") && !type.isEmpty())
+                    .map(type -> type + "-" + intent.meta("notify_operation")),
+                since.map(Instant::ofEpochSecond),
+                Math.max(0, now - since.orElse(now)),
+                timeout.get()));
+  }
+
+  /** Empty if only a history names the resource. Access lists may hide it, so it is not shown. */
+  private static Optional<Long> timeoutMillis(Intent intent, ClusterState cluster) {
+    if (!intent.details().timeout().isZero()) {
+      return Optional.of(intent.details().timeout().toMillis());
+    }
+    return Running.configured(cluster, intent.call().resource())
+        .map(resource -> new OperationMeta(cluster).of(resource, intent.call().operation(), 0))
+        .map(options ->
+            Stream.of("timeout", "start-delay")
+                .mapToLong(name -> Values.integer(options.getOrDefault(name, ""), 0))
+                .sum());
+  }
+}

@@ -1,0 +1,163 @@
+package io.systole.admin.progress;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.cib.Running;
+import io.systole.cib.history.RefusedOrder;
+import io.systole.kernel.PlainText;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A planned operation that cannot begin yet.
+ *
+ * @param waitsFor the first causes of the wait, at most {@link #MAX_CAUSES}. The waiting actions
+ *     between them and this one are left out
+ */
+public record WaitingAction(
+    String resource, String operation, String node, ImmutableList<Cause> waitsFor) {
+  /** An action can wait for all probes of a large cluster. */
+  static final int MAX_CAUSES = 8;
+
+  private static final int MAX_NAMED = 3;
+
+  /** The kind of a cause. */
+  public enum Kind {
+    OPERATION,
+    FENCING,
+    UNFENCING,
+    /** As many operations run as an option allows. */
+    PLACE,
+    /** The node is a member, but its controller is missing. */
+    CONTROLLER,
+    /** The node may still hold the resource, so the ledger refuses the operation. */
+    CLAIM,
+    /** The configuration does not let the resource migrate to the node, so the ledger refuses. */
+    TARGET
+  }
+
+  /**
+   * An option that limits how many operations run at once.
+   *
+   * @param count the value that applies, which may be a default
+   */
+  public record Limit(String option, int count) {}
+
+  /**
+   * One cause of a wait.
+   *
+   * @param resource of an {@link Kind#OPERATION}, a {@link Kind#CLAIM} or a {@link Kind#TARGET}
+   * @param operation of an {@link Kind#OPERATION}
+   * @param limit of a {@link Kind#PLACE}
+   */
+  public record Cause(
+      Kind kind,
+      String node,
+      Optional<String> resource,
+      Optional<String> operation,
+      Optional<Limit> limit) {
+    static Cause ofNode(Kind kind, String node) {
+      return new Cause(kind, node, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    static Cause ofOperation(String resource, String operation, String node) {
+      return new Cause(
+          Kind.OPERATION, node, Optional.of(resource), Optional.of(operation), Optional.empty());
+    }
+
+    static Cause ofRefusal(RefusedOrder order, String node) {
+      Kind kind = order.cause() == RefusedOrder.Cause.TARGET ? Kind.TARGET : Kind.CLAIM;
+      return new Cause(
+          kind, node, Optional.of(order.resource()), Optional.empty(), Optional.empty());
+    }
+
+    static Cause ofLimit(Limit limit, String node) {
+      return new Cause(Kind.PLACE, node, Optional.empty(), Optional.empty(), Optional.of(limit));
+    }
+
+    private String text() {
+      return switch (kind) {
+        case OPERATION ->
+            "the "
+                + noun(operation.orElseThrow())
+                + " of "
+                + resource.orElseThrow()
+                + " on "
+                + node;
+        case FENCING -> "the fencing of " + node;
+        case UNFENCING -> "the unfencing of " + node;
+        case PLACE ->
+            "a free place ("
+                + limit.orElseThrow().option()
+                + " allows "
+                + limit.orElseThrow().count()
+                + " at once)";
+        case CONTROLLER -> "the controller of " + node;
+        case CLAIM -> "the end of its claim on " + node;
+        case TARGET ->
+            "a configuration that lets it migrate to "
+                + node
+                + ". The ledger has refused it. Run 'systole resource restart "
+                + Running.configuredId(resource.orElseThrow())
+                + "'";
+      };
+    }
+  }
+
+  /** Such as "The start of web on node1 waits for the fencing of node2". */
+  public String sentence() {
+    return PlainText.line("The " + noun(operation) + " of " + resource + waits());
+  }
+
+  /** Such as "start on node1 waits for the fencing of node2". */
+  public String text() {
+    return PlainText.line(noun(operation) + waits());
+  }
+
+  private String waits() {
+    return " on "
+        + node
+        + " waits for "
+        + waitsFor.stream().limit(MAX_NAMED).map(Cause::text).collect(Collectors.joining(", "))
+        + (waitsFor.size() > MAX_NAMED ? " and more" : "")
+        + waitsFor.stream()
+            .filter(cause -> cause.kind() == Kind.CLAIM)
+            .findFirst()
+            .map(WaitingAction::wayOut)
+            .orElse("");
+  }
+
+  private static String wayOut(Cause claim) {
+    return ". The ledger has refused it. Run 'systole resource refresh "
+        + Running.configuredId(claim.resource().orElseThrow())
+        + "', or fence "
+        + claim.node();
+  }
+
+  /** An order that the ledger refuses. */
+  static WaitingAction of(RefusedOrder order) {
+    return new WaitingAction(
+        order.resource(),
+        order.operation(),
+        order.node().value(),
+        order.others().stream()
+            .limit(MAX_CAUSES)
+            .map(node -> Cause.ofRefusal(order, node.value()))
+            .collect(toImmutableList()));
+  }
+
+  /** Such as "promotion". */
+  public static String noun(String operation) {
+    return switch (operation) {
+      case "promote" -> "promotion";
+      case "demote" -> "demotion";
+      case "migrate_to" -> "migration";
+      case "migrate_from" -> "arrival";
+      case "reload-agent" -> "reload";
+      case "notify" -> "notification";
+      case "monitor" -> "probe";
+      default -> operation;
+    };
+  }
+}

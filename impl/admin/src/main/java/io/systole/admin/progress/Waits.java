@@ -1,0 +1,142 @@
+package io.systole.admin.progress;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.graph.Traverser;
+import io.systole.admin.cib.Running;
+import io.systole.admin.progress.WaitingAction.Cause;
+import io.systole.admin.progress.WaitingAction.Kind;
+import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.values.Values;
+import io.systole.scheduler.Plan;
+import io.systole.xml.Element;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds in the DC's graph the causes for which each planned operation waits. */
+final class Waits {
+  /** Monitors and notifications accompany these, and would only make the list long. */
+  private static final ImmutableSet<String> LISTED =
+      ImmutableSet.of(
+          "start",
+          "stop",
+          "promote",
+          "demote",
+          "migrate_to",
+          "migrate_from",
+          "reload",
+          "reload-agent");
+
+  private final Plan live;
+  private final Admission admission;
+
+  /** The running operations, by their key and node. */
+  private final Map<List<String>, Cause> running = new HashMap<>();
+
+  private final ListMultimap<Integer, Integer> followers = ArrayListMultimap.create();
+  private final SetMultimap<Integer, Cause> causes = LinkedHashMultimap.create();
+
+  Waits(Plan live, List<RunningOperation> operations, Admission admission) {
+    this.live = live;
+    this.admission = admission;
+    for (RunningOperation one : operations) {
+      running.put(
+          List.of(one.resource() + "_" + one.operation() + "_0", one.node()),
+          Cause.ofOperation(one.resource(), one.operation(), one.node()));
+    }
+    live.graph()
+        .synapses()
+        .forEach(one -> one.inputs().forEach(input -> followers.put(input, one.actionId())));
+  }
+
+  /** An action without a known cause is about to be ordered, and is left out. */
+  ImmutableList<WaitingAction> all() {
+    List<Synapse> synapses = live.graph().synapses();
+    synapses.forEach(one -> event(one.action()).ifPresent(cause -> spread(one, cause)));
+    List<Synapse> orders = synapses.stream().filter(one -> isOrder(one.action())).toList();
+    Set<Integer> later =
+        ImmutableSet.copyOf(
+            Traverser.<Integer>forGraph(followers::get)
+                .breadthFirst(
+                    orders.stream()
+                        .flatMap(one -> followers.get(one.actionId()).stream())
+                        .toList()));
+    for (Synapse order : orders) {
+      Element action = order.action();
+      if (!later.contains(order.actionId()) && !causes.containsKey(order.actionId())) {
+        admission.obstacle(action).ifPresent(cause -> causes.put(order.actionId(), cause));
+        spread(order, Cause.ofOperation(resource(action), operation(action), node(action)));
+      }
+    }
+    return orders.stream()
+        .filter(
+            one -> LISTED.contains(operation(one.action())) && causes.containsKey(one.actionId()))
+        .map(one ->
+            new WaitingAction(
+                resource(one.action()),
+                operation(one.action()),
+                node(one.action()),
+                ImmutableList.copyOf(causes.get(one.actionId()))))
+        .collect(toImmutableList());
+  }
+
+  private Optional<Cause> event(Element action) {
+    if (operation(action).equals(LedgerMarks.AWAIT)) {
+      return Optional.ofNullable(
+          running.get(List.of(action.attribute("operation_key", ""), node(action))));
+    }
+    if (action.is("crm_event") && operation(action).equals("stonith")) {
+      return Optional.of(
+          Cause.ofNode(
+              meta(action, "stonith_action").equals("on") ? Kind.UNFENCING : Kind.FENCING,
+              node(action)));
+    }
+    return Optional.empty();
+  }
+
+  /** A resource that access lists hide looks like an orphan, whose stop only this plan has. */
+  private boolean isOrder(Element action) {
+    return action.is("rsc_op")
+        && Values.integer(meta(action, "interval"), 0) == 0
+        && Running.configured(live.cluster(), resource(action)).isPresent();
+  }
+
+  /** Gives a cause to all that follows an action. The followers of a full action are full too. */
+  private void spread(Synapse from, Cause cause) {
+    Deque<Integer> open = new ArrayDeque<>(followers.get(from.actionId()));
+    while (!open.isEmpty()) {
+      int next = open.pop();
+      if (causes.get(next).size() < WaitingAction.MAX_CAUSES && causes.put(next, cause)) {
+        open.addAll(followers.get(next));
+      }
+    }
+  }
+
+  private static String resource(Element action) {
+    return action.child("primitive").map(Element::id).orElse("");
+  }
+
+  private static String operation(Element action) {
+    return action.attribute("operation", "");
+  }
+
+  private static String node(Element action) {
+    return action.attribute("on_node", "");
+  }
+
+  private static String meta(Element action, String name) {
+    return action.child("attributes").flatMap(all -> all.attribute("CRM_meta_" + name)).orElse("");
+  }
+}

@@ -1,0 +1,76 @@
+package io.systole.admin.snapshots;
+
+import io.systole.admin.cib.Forecast;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.node.snapshots.Snapshot;
+import io.systole.scheduler.LivePlan;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.simulate.Change;
+import io.systole.scheduler.simulate.PlainChanges;
+import io.systole.scheduler.simulate.PlanDifference;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.FailureAges;
+import io.systole.scheduler.state.Recollection;
+import io.systole.xml.Element;
+
+/**
+ * A snapshot, planned again.
+ *
+ * @param explained the plan with the reasons for its scores
+ * @param faithful false if the DC had another graph, since it ran another version
+ */
+public record Replay(Plan explained, boolean faithful) {
+
+  public static Replay of(Snapshot snapshot) {
+    String graph = snapshot.summary().graph();
+    if (graph.isEmpty()) {
+      return new Replay(
+          Forecast.explained(snapshot.cib(), snapshot.summary().nowSeconds(), Origin.LIVE), true);
+    }
+    Plan plan = planner(snapshot).explaining().plan(EffectiveCib.of(snapshot.cib()));
+    return new Replay(plan, plan.graph().toXml().digest().toString().equals(graph));
+  }
+
+  /** Plans as the DC did: at its time, with its ages of failures, and beside its operations. */
+  public static Plan live(Snapshot snapshot) {
+    return planner(snapshot).plan(EffectiveCib.of(snapshot.cib()));
+  }
+
+  private static LivePlan planner(Snapshot snapshot) {
+    return LivePlan.reading(cib -> read(snapshot, cib));
+  }
+
+  /** Whether a plan has the steps that the DC has recorded. */
+  public static boolean hasDecisionsOf(Snapshot snapshot, Plan plan) {
+    return PlainChanges.of(plan).stream()
+        .filter(change -> !(change instanceof Change.OfResource one && one.blocked()))
+        .map(PlanDifference::line)
+        .map(Replay::withoutReason)
+        .toList()
+        .equals(
+            snapshot.summary().decisions().stream()
+                .map(Snapshot.Decision::text)
+                .map(Replay::withoutReason)
+                .toList());
+  }
+
+  /** Another version may have other words for a reason. */
+  private static String withoutReason(String decision) {
+    return decision.replaceFirst(" because .*", "");
+  }
+
+  /** The CIB with the time at which commands judge a saved one. */
+  public static Element dated(Snapshot snapshot) {
+    return snapshot.cib().with("execution-date", Long.toString(snapshot.summary().nowSeconds()));
+  }
+
+  private static ClusterState read(Snapshot snapshot, Element cib) {
+    FailureAges ages =
+        FailureAges.of(
+            snapshot.summary().ages().stream()
+                .map(one -> new FailureAges.Age(one.nodeId(), one.dateSeconds(), one.ageSeconds()))
+                .toList());
+    return ClusterState.read(cib, snapshot.summary().nowSeconds(), Recollection.fresh(ages));
+  }
+}

@@ -1,0 +1,253 @@
+package io.systole.admin.status;
+
+import com.google.common.collect.Sets;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.ClusterClient;
+import io.systole.admin.access.LiveCib;
+import io.systole.admin.access.Wait;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.SavedCib;
+import io.systole.admin.progress.RunningOperation;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
+import io.systole.admin.view.HiddenParts;
+import io.systole.cib.NodeState;
+import io.systole.cib.history.RunningOperations;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.Node;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Waits until a cluster has nothing left to do. */
+public final class WaitForIdle {
+
+  /** The DC's rest does not show in the CIB, so it is asked whenever that has been still. */
+  private static final Duration STILL = Duration.ofSeconds(1);
+
+  private static final int MAX_TROUBLES = 10;
+
+  private WaitForIdle() {}
+
+  /**
+   * Returns once all nodes have joined, and either the scheduler wants nothing to be done or the DC
+   * is at rest. The result of a plan can call for another, which the DC leaves to its next recheck.
+   */
+  public static void await(ClusterClient cluster, Duration longest) throws AdminException {
+    Element _ = until(cluster, longest, _ -> true);
+  }
+
+  /** The first CIB in which the cluster is idle and a condition holds. */
+  public static Element until(ClusterClient cluster, Duration longest, Predicate<Element> condition)
+      throws AdminException {
+    return new Idle(condition, longest).on(cluster, _ -> {});
+  }
+
+  /** Waits until the cluster is idle and a condition holds. */
+  public record Idle(Predicate<Element> condition, Duration limit) implements Wait {
+    @Override
+    public Element on(ClusterClient cluster, Observer observer) throws AdminException {
+      return watch(
+          cluster,
+          limit,
+          observer,
+          cib -> condition.test(cib) ? work(cluster, cib, Optional.empty()) : Work.CERTAIN);
+    }
+  }
+
+  /**
+   * Waits until nothing is left to do for some primitives. The operations of other resources may go
+   * on.
+   *
+   * @param primitives their ids in the configuration
+   */
+  public record Settled(Set<String> primitives, Duration limit) implements Wait {
+    @Override
+    public Element on(ClusterClient cluster, Observer observer) throws AdminException {
+      return watch(cluster, limit, observer, cib -> work(cluster, cib, Optional.of(primitives)));
+    }
+  }
+
+  static boolean onlyOthersAreBusy(Element cib, Set<String> primitives) {
+    return RunningOperations.any(cib)
+        && nobodyIsComing(cib)
+        && Services.present(cib).nodes().stream().noneMatch(Node::unclean)
+        && Collections.disjoint(Forecast.busy(cib, SavedCib.now(cib)), primitives);
+  }
+
+  private interface WorkTest {
+    Work in(Element cib) throws AdminException;
+  }
+
+  private static Element watch(
+      ClusterClient cluster, Duration longest, Wait.Observer observer, WorkTest workLeft)
+      throws AdminException {
+    BlockingQueue<Optional<Element>> changes = new LinkedBlockingQueue<>();
+    cluster.watchCib(cib -> changes.add(Optional.of(cib)), () -> changes.add(Optional.empty()));
+    long end = System.nanoTime() + longest.toNanos();
+    Optional<Element> inDoubt = Optional.empty();
+    Optional<Element> last = Optional.empty();
+    do {
+      long left = end - System.nanoTime();
+      Optional<Element> cib = latest(changes, Math.min(left, STILL.toNanos()));
+      if (cib.isPresent()) {
+        Work work = workLeft.in(cib.get());
+        if (work == Work.NONE) {
+          return cib.get();
+        }
+        inDoubt = cib.filter(_ -> work == Work.UNLESS_DC_RESTS);
+      } else if (inDoubt.isPresent() && dcRests(cluster, inDoubt.get())) {
+        return inDoubt.get();
+      }
+      last = cib.isPresent() ? cib : last;
+      if (last.isPresent()) {
+        observer.see(last.get());
+      }
+    } while (end - System.nanoTime() > 0);
+    throw new AdminException(
+        Kind.TIMEOUT,
+        "the cluster has still work to do" + last.map(WaitForIdle::troubles).orElse(""),
+        "See what with: systole status");
+  }
+
+  /** A line for each failure and each running operation that this user's CIB shows. */
+  static String troubles(Element cib) {
+    return Stream.concat(
+            ClusterStatus.of(cib).failures().stream()
+                .map(one -> "failed: " + one.text())
+                .distinct(),
+            RunningOperation.in(cib, Services.present(cib)).stream()
+                .map(RunningOperation::sentence))
+        .limit(MAX_TROUBLES)
+        .map("\n  "::concat)
+        .collect(Collectors.joining());
+  }
+
+  public static boolean isIdle(ClusterClient cluster, Element cib) throws AdminException {
+    Work work = work(cluster, cib, Optional.empty());
+    return work == Work.NONE || (work == Work.UNLESS_DC_RESTS && dcRests(cluster, cib));
+  }
+
+  /** Empty if the CIB has not changed in that time. */
+  private static Optional<Element> latest(BlockingQueue<Optional<Element>> changes, long nanos)
+      throws AdminException {
+    try {
+      Optional<Element> next = changes.poll(nanos, TimeUnit.NANOSECONDS);
+      if (next == null) {
+        return Optional.empty();
+      }
+      for (var newer = changes.poll(); newer != null; newer = changes.poll()) {
+        next = newer;
+      }
+      if (next.isEmpty()) {
+        throw new AdminException(
+            Kind.DISCONNECTED, "the CIB manager of this node has gone", "Try again.");
+      }
+      return next;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new AdminException(Kind.ERROR, "interrupted", "");
+    }
+  }
+
+  /** The work that a cluster has left. */
+  public enum Work {
+    NONE,
+    UNLESS_DC_RESTS,
+    CERTAIN
+  }
+
+  /**
+   * Pseudo actions change nothing. A shutdown goes on after the DC has ordered it. The graph lacks
+   * a start, promotion or notification that is under way.
+   */
+  static Work work(Element cib, Element graph) {
+    if (!nobodyIsComing(cib) || graph.descendants().anyMatch(action -> action.is("crm_event"))) {
+      return Work.CERTAIN;
+    }
+    return RunningOperations.any(cib) || graph.descendants().anyMatch(action -> action.is("rsc_op"))
+        ? Work.UNLESS_DC_RESTS
+        : Work.NONE;
+  }
+
+  /** The same for a whole CIB, planned in this process. */
+  public static Work work(Element cib, Optional<Set<String>> primitives) {
+    return primitives.filter(ids -> onlyOthersAreBusy(cib, ids)).isPresent()
+        ? Work.NONE
+        : work(cib, Plan.of(EffectiveCib.of(cib), SavedCib.now(cib), Origin.LIVE).graph().toXml());
+  }
+
+  /**
+   * The CIB manager answers for a restricted user. Its answer counts unless the CIB has changed
+   * since.
+   */
+  private static Work work(ClusterClient cluster, Element cib, Optional<Set<String>> primitives)
+      throws AdminException {
+    Optional<Work> whole = LiveCib.askIfRestricted(cluster, "", new WorkLeft(primitives));
+    if (whole.isPresent()) {
+      return cib.equals(cluster.query("")) ? whole.get() : Work.CERTAIN;
+    }
+    return primitives.filter(ids -> onlyOthersAreBusy(cib, ids)).isPresent()
+        ? Work.NONE
+        : work(cib, cluster.schedule(cib));
+  }
+
+  /** Whether the DC has nothing left to do for this very CIB. */
+  private static boolean dcRests(ClusterClient cluster, Element cib) {
+    try {
+      String dc = cluster.controllerState().attribute("dc", "");
+      Element question =
+          Element.of("ask-nodes").plus(Element.of("rest")).plus(Element.of("node", "name", dc));
+      return !dc.isEmpty()
+          && cluster
+              .askNodes(question)
+              .at("answer", "rest")
+              .filter(rest ->
+                  Stream.of("admin_epoch", "epoch", "num_updates")
+                      .allMatch(part -> rest.attribute(part).equals(cib.attribute(part))))
+              .isPresent();
+    } catch (AdminException e) {
+      // The controller restarts, or this user may not ask. Then only the scheduler's word counts.
+      return false;
+    }
+  }
+
+  private static boolean nobodyIsComing(Element cib) {
+    return cib.at("status").stream()
+        .flatMap(status -> status.children("node_state").stream())
+        .map(NodeState::new)
+        .noneMatch(node -> node.hasController() && !node.hasJoined());
+  }
+
+  /**
+   * Whether the cluster has work left, for some primitives or for any. The hidden members of their
+   * groups count too.
+   */
+  public record WorkLeft(Optional<Set<String>> primitives) implements CibQuestion<Work> {
+    @Override
+    public Class<Work> result() {
+      return Work.class;
+    }
+
+    @Override
+    public Work answer(CibView view) {
+      return WaitForIdle.work(
+          view.whole(),
+          primitives
+              .filter(ids -> !ids.isEmpty() && ids.stream().allMatch(view.visibility()::shows))
+              .map(ids -> Sets.union(ids, HiddenParts.membersBeside(view, ids))));
+    }
+  }
+}

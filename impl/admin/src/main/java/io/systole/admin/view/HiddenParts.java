@@ -1,0 +1,250 @@
+package io.systole.admin.view;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Multisets;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.Running;
+import io.systole.admin.cib.SavedCib;
+import io.systole.admin.settings.EffectiveSettings;
+import io.systole.admin.settings.Setting;
+import io.systole.cib.configuration.Authors;
+import io.systole.cib.resources.References;
+import io.systole.cib.resources.SetKind;
+import io.systole.node.secrets.Secrets;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * Finds where an edit meets parts of the CIB that its user cannot see. The holder of the whole CIB
+ * computes it.
+ *
+ * @param shared the ids of visible elements to which hidden ones refer
+ */
+public record HiddenParts(Set<String> shared) {
+
+  public static final HiddenParts NONE = new HiddenParts(Set.of());
+
+  public static HiddenParts of(CibView view) {
+    Element seen = view.visibility().seen();
+    References visible = References.of(seen);
+    return new HiddenParts(
+        Multisets.difference(references(view.whole()), references(seen)).stream()
+            .filter(id -> visible.find(id) != null)
+            .collect(toImmutableSet()));
+  }
+
+  /** Fails if a change reaches hidden users of an element, or if hidden values make it wrong. */
+  public static void check(CibView before, CibView after) throws AdminException {
+    References old = References.of(before.whole());
+    References young = References.of(after.whole());
+    for (String id : of(before).shared) {
+      if (!Objects.equals(old.find(id), young.find(id))) {
+        throw refusal("a hidden part of the configuration uses " + id + " too");
+      }
+    }
+    keepInherited(before, after);
+    long now = SavedCib.now(after.whole());
+    EffectiveSettings was = new EffectiveSettings(before.visibility().seen(), now);
+    EffectiveSettings seems = new EffectiveSettings(after.visibility().seen(), now);
+    EffectiveSettings is = new EffectiveSettings(after.whole(), now);
+    EffectiveSettings stored = new EffectiveSettings(before.whole(), now);
+    for (String id : CibFragments.resourceIds(before.visibility().seen())) {
+      if (Objects.equals(old.find(id), young.find(id))) {
+        continue;
+      }
+      for (Setting written :
+          Sets.difference(
+              ImmutableSet.copyOf(seems.ofResource(id)), ImmutableSet.copyOf(was.ofResource(id)))) {
+        if (written.source() == Setting.Source.OWN
+            && written.rule().isEmpty()
+            && written.nodes().isEmpty()) {
+          check(written, stored, !is.firstPair(written).equals(seems.firstPair(written)));
+        }
+      }
+    }
+  }
+
+  /**
+   * Fails if a hidden member, or a hidden set of a member, has another value than its container is
+   * to get. Only {@code target-role} and {@code is-managed} are compared, which plans show anyway.
+   */
+  public static void checkMembers(CibView view, String id, String name, String value)
+      throws AdminException {
+    References whole = References.of(view.whole());
+    References seen = References.of(view.visibility().seen());
+    List<Element> members =
+        CibFragments.resource(view.whole(), id).stream()
+            .filter(_ -> seen.find(id) != null && name.matches("target-role|is-managed"))
+            .flatMap(Element::descendants)
+            .filter(one -> CibFragments.isResource(one) && !one.id().equals(id))
+            .toList();
+    for (Element member : members) {
+      // An edit overrules the sets that a visible member takes from elsewhere.
+      boolean hidden = seen.find(member.id()) == null;
+      UnaryOperator<Element> resolved = hidden ? whole::resolve : one -> one;
+      if ((hidden ? whole.withTemplate(member) : member)
+          .children(SetKind.OPTIONS.tag()).stream()
+              .flatMap(set -> resolved.apply(set).children("nvpair").stream())
+              .map(resolved)
+              .filter(pair -> hidden || seen.find(pair.id()) == null)
+              .filter(pair -> pair.attribute("name", "").equals(name))
+              .anyMatch(pair -> !Ascii.equalsIgnoreCase(pair.attribute("value", value), value))) {
+        throw refusal("a hidden value of a member overrules " + name + " of " + id);
+      }
+    }
+  }
+
+  /**
+   * Fails if the author of a visible part is hidden. A whole configuration would remove that part.
+   */
+  public static void checkAuthors(CibView view) throws AdminException {
+    if (Authors.areHidden(view.whole(), view.visibility().seen())) {
+      throw refusal(
+          "you may not read the property set systole-authors,"
+              + " which names the parts that agents keep");
+    }
+  }
+
+  /** The visible elements that an edit has to leave to their hidden users. */
+  public record Shared() implements CibQuestion<HiddenParts> {
+    @Override
+    public Class<HiddenParts> result() {
+      return HiddenParts.class;
+    }
+
+    @Override
+    public HiddenParts answer(CibView view) {
+      return HiddenParts.of(view);
+    }
+  }
+
+  /** It is refused if a meta-attribute would not reach the members of a resource. */
+  public record Throughout(String id, String name, String value)
+      implements CibQuestion<Visibility.Extent> {
+    @Override
+    public Class<Visibility.Extent> result() {
+      return Visibility.Extent.class;
+    }
+
+    @Override
+    public Visibility.Extent answer(CibView view) throws AdminException {
+      HiddenParts.checkMembers(view, id, name, value);
+      return view.visibility().extent();
+    }
+  }
+
+  /** It is refused if the caller could not distinguish the parts of programs from the others. */
+  public record Owners() implements CibQuestion<Visibility.Extent> {
+    @Override
+    public Class<Visibility.Extent> result() {
+      return Visibility.Extent.class;
+    }
+
+    @Override
+    public Visibility.Extent answer(CibView view) throws AdminException {
+      HiddenParts.checkAuthors(view);
+      return view.visibility().extent();
+    }
+  }
+
+  /** An edit cannot hand a hidden value down to a resource that leaves its group or clone. */
+  private static void keepInherited(CibView before, CibView after) throws AdminException {
+    References seen = References.of(before.visibility().seen());
+    SetMultimap<String, String> hidden = names(before.whole(), id -> seen.find(id) == null);
+    SetMultimap<String, String> kept = names(after.whole(), _ -> true);
+    References young = References.of(after.whole());
+    for (String id : hidden.keySet()) {
+      if (seen.find(id) != null
+          && young.find(id) != null
+          && !kept.get(id).containsAll(hidden.get(id))) {
+        throw refusal(id + " would lose a hidden value");
+      }
+    }
+  }
+
+  /** By primitive, the settings that it or its containers have in pairs with such an id. */
+  private static SetMultimap<String, String> names(Element cib, Predicate<String> ids) {
+    SetMultimap<String, String> found = LinkedHashMultimap.create();
+    References references = References.of(cib);
+    Deque<Map.Entry<Element, ImmutableSet<String>>> open = new ArrayDeque<>();
+    cib.at("configuration", "resources")
+        .ifPresent(all -> open.add(Map.entry(all, ImmutableSet.of())));
+    while (!open.isEmpty()) {
+      Element resource = open.element().getKey();
+      ImmutableSet.Builder<String> names =
+          ImmutableSet.<String>builder().addAll(open.remove().getValue());
+      for (SetKind kind : List.of(SetKind.OPTIONS, SetKind.PARAMETERS)) {
+        resource.children(kind.tag()).stream()
+            .flatMap(set -> references.resolve(set).children("nvpair").stream())
+            .map(references::resolve)
+            .filter(pair -> ids.test(pair.id()))
+            .forEach(pair -> names.add(kind + " " + pair.attribute("name", "")));
+      }
+      ImmutableSet<String> all = names.build();
+      if (resource.is("primitive")) {
+        found.putAll(resource.id(), all);
+      }
+      resource.children().stream()
+          .filter(CibFragments::isResource)
+          .forEach(member -> open.add(Map.entry(member, all)));
+    }
+    return found;
+  }
+
+  /** It compares no hidden value, so that a refusal confirms no guess. */
+  private static void check(Setting written, EffectiveSettings before, boolean overruled)
+      throws AdminException {
+    String name = written.name() + " of " + written.holder();
+    if (!written.isStoredSecret()
+        && before
+            .possibleParameters(written.holder())
+            .containsEntry(written.name(), Secrets.ELSEWHERE)) {
+      throw refusal(name + " is a secret");
+    }
+    if (overruled) {
+      throw refusal("a hidden value overrules " + name);
+    }
+  }
+
+  private static Multiset<String> references(Element cib) {
+    return cib.child("configuration").stream()
+        .flatMap(References::idsUsedIn)
+        .collect(ImmutableMultiset.toImmutableMultiset());
+  }
+
+  private static AdminException refusal(String problem) {
+    return new AdminException(
+        Kind.NOT_ALLOWED, problem, "Nothing was changed. Ask an administrator.");
+  }
+
+  /** The hidden primitives of the services to which some primitives belong. */
+  public static Set<String> membersBeside(CibView view, Set<String> primitives) {
+    return Services.present(view.whole()).resources().stream()
+        .filter(one -> primitives.contains(one.configId()))
+        .map(Resource::outermost)
+        .distinct()
+        .flatMap(Running::primitives)
+        .map(Resource::configId)
+        .filter(id -> !view.visibility().shows(id))
+        .collect(toImmutableSet());
+  }
+}

@@ -1,0 +1,103 @@
+package io.systole.setup.backup;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.Session;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.Changes;
+import io.systole.admin.change.Expectation;
+import io.systole.admin.change.Preview;
+import io.systole.admin.change.Unchecked;
+import io.systole.admin.file.Apply;
+import io.systole.admin.file.WantedConfiguration;
+import io.systole.admin.secrets.SecretCopies;
+import io.systole.cib.CibVersion;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.secrets.Secrets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Gives a running cluster the secrets and the configuration of a backup. Its nodes stay. */
+public record ConfigurationRestore(Session session, Backup backup) {
+
+  /**
+   * The effect of a restore.
+   *
+   * @param secrets those that this node lacks, or has with another value
+   * @param foreignNodes nodes of the backup that the cluster lacks; they are left out
+   */
+  public record Outlook(
+      Preview preview,
+      ImmutableList<SecretCopies.Secret> secrets,
+      List<String> foreignNodes,
+      Expectation expectation) {
+
+    public boolean changes() {
+      return !secrets.isEmpty() || !preview.difference().isEmpty();
+    }
+  }
+
+  /**
+   * Changes nothing.
+   *
+   * @param force whether the backup may be of another cluster
+   */
+  public Outlook preview(boolean force, Instant now) throws AdminException {
+    NodeConfiguration self = session.configuration();
+    if (!force && !self.cluster().equals(backup.origin().cluster())) {
+      throw new AdminException(
+          Kind.UNSAFE,
+          String.format(
+              Locale.ROOT,
+              "the backup is of the cluster %s, and this is %s",
+              backup.origin().cluster(),
+              self.cluster()),
+          "Two clusters must not run the same services. Add --force if the other one is gone.");
+    }
+    Changes.Done<Apply.Applied> planned = Changes.preview(session, action(), now);
+    return new Outlook(
+        planned.preview().orElseThrow(),
+        backup.secrets().stream()
+            .filter(secret -> !has(Secrets.of(self), secret))
+            .collect(ImmutableList.toImmutableList()),
+        planned.result().foreignNodes(),
+        planned.expectation());
+  }
+
+  /** Any node may run an agent as soon as the CIB names a secret, so the CIB comes last. */
+  public CibVersion apply(Outlook outlook) throws AdminException {
+    if (!outlook.secrets().isEmpty()) {
+      NodeConfiguration self = session.configuration();
+      SecretCopies copies = new SecretCopies(session, self, session.cluster().query(""));
+      copies.checkReach();
+      copies.send(outlook.secrets());
+      // This node comes last, because a repeated restore finds the changed secrets here.
+      try {
+        for (SecretCopies.Secret secret : outlook.secrets()) {
+          Secrets.of(self).set(secret.resource(), secret.parameter(), secret.value());
+        }
+      } catch (Secrets.SecretException e) {
+        throw new AdminException(
+            Kind.CANNOT_CREATE, String.valueOf(e.getMessage()), "Run this as root.");
+      }
+    }
+    return Changes.applyAsPreviewed(session, action(), outlook.preview().basis()).version();
+  }
+
+  /** The change of the configuration alone. */
+  public Action<Apply.Applied> action() throws AdminException {
+    return new Unchecked<>(
+        new Apply(WantedConfiguration.ofXml(backup.cib()), Optional.empty()).forced());
+  }
+
+  private static boolean has(Secrets secrets, SecretCopies.Secret secret) {
+    try {
+      return secrets.checked(secret.resource(), secret.parameter()).equals(secret.value());
+    } catch (Secrets.SecretException missingOrDamaged) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.systole.setup.backup;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.ClusterClient;
+import io.systole.admin.access.Session;
+import io.systole.admin.status.WaitForIdle;
+import io.systole.cib.NodeState;
+import io.systole.setup.nodes.NodeInstallation;
+import io.systole.setup.nodes.NodeMachine;
+import io.systole.setup.nodes.NodeProcess;
+import io.systole.setup.nodes.Procedure;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Makes a cluster of machines on which none runs. It starts without resources and fence devices, so
+ * a slow node is not fenced. {@link ConfigurationRestore} follows.
+ */
+public record NodeRestore(Session session, Backup backup, NodeMachine.Finder machines) {
+
+  /**
+   * The permissions of a restore.
+   *
+   * @param force whether a stored CIB, and the files of another cluster, are set aside
+   * @param skipOffline whether nodes that cannot be reached are left out
+   * @param limit of the wait for the nodes
+   */
+  public record Request(boolean force, boolean skipOffline, Duration limit) {}
+
+  /** Whether Systole runs on this machine already. */
+  public static boolean isNeedless(Session session) {
+    try {
+      return new NodeProcess(session.configuration()).isRunning();
+    } catch (AdminException noNode) {
+      // The check of each machine refuses a node that runs although its files are wrong.
+      return false;
+    }
+  }
+
+  /** Checks all machines, and changes nothing. */
+  public Procedure plan(Request request) throws AdminException {
+    List<NodeInstallation> nodes = new ArrayList<>();
+    ImmutableList.Builder<String> warnings = ImmutableList.builder();
+    ImmutableList.Builder<Procedure.Step> steps = ImmutableList.builder();
+    for (String name : backup.members()) {
+      NodeMachine machine = machines.of(name);
+      try {
+        machine.reach();
+      } catch (AdminException unreachable) {
+        if (!request.skipOffline()) {
+          throw new AdminException(
+              unreachable.kind(),
+              unreachable.getMessage(),
+              unreachable.remedy() + " To go on without it, add --skip-offline.");
+        }
+        warnings.add(name + " is left out; set it up later with: systole node add");
+        continue;
+      }
+      NodeInstallation node = new NodeInstallation(machine, backup.filesOf(name));
+      check(node, request.force());
+      steps.add(node.install(backup.secrets(), false));
+      nodes.add(node);
+    }
+    if (nodes.size() * 2 <= backup.members().size()) {
+      throw new AdminException(
+          Kind.NO_QUORUM,
+          String.format(
+              Locale.ROOT,
+              "only %d of %d nodes can be reached",
+              nodes.size(),
+              backup.members().size()),
+          "A new cluster needs more than half of them.");
+    }
+    String names = String.join(", ", nodes.stream().map(node -> node.machine().name()).toList());
+    steps.add(
+        new Procedure.Step(
+            names + ": start the cluster, now and at each boot", () -> start(nodes)));
+    steps.add(
+        new Procedure.Step(
+            "cluster: wait for the nodes", () -> await(nodes.size(), request.limit())));
+    return new Procedure(steps.build(), warnings.build());
+  }
+
+  private static void check(NodeInstallation node, boolean force) throws AdminException {
+    String name = node.machine().name();
+    if (node.runs()) {
+      throw new AdminException(
+          Kind.UNSAFE,
+          "Systole runs on " + name + ", but does not answer on this node",
+          String.format(
+              Locale.ROOT,
+              "To set up this machine, run 'systole node add' on %1$s. To restore the"
+                  + " configuration, run this command on %1$s.",
+              name));
+    }
+    node.check();
+    if (!force && node.belongsElsewhere()) {
+      throw new AdminException(
+          Kind.EXISTS,
+          name + " has the corosync.conf or the key of another cluster",
+          "Add --force to replace them.");
+    }
+    if (!force && node.hasState()) {
+      throw new AdminException(
+          Kind.EXISTS,
+          name + " has a stored CIB",
+          "Start the cluster and repeat the command, or add --force to set that CIB aside.");
+    }
+  }
+
+  private static void start(List<NodeInstallation> nodes) throws AdminException {
+    for (NodeInstallation node : nodes) {
+      node.startEngine();
+    }
+    NodeInstallation.start(nodes);
+  }
+
+  private void await(int count, Duration limit) throws AdminException {
+    try (ClusterClient cluster = session.cluster()) {
+      Element _ =
+          WaitForIdle.until(
+              cluster,
+              limit,
+              cib ->
+                  cib.children("status").stream()
+                          .flatMap(status -> status.children("node_state").stream())
+                          .filter(state -> new NodeState(state).hasJoined())
+                          .count()
+                      >= count);
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package io.systole.setup.nodes;
+
+import com.google.common.io.BaseEncoding;
+import java.nio.file.Path;
+
+/**
+ * A file of a node, with its content.
+ *
+ * @param path absolute
+ * @param base64 the content. It is kept as text, so that two files compare by value
+ */
+public record MachineFile(Path path, Access access, String base64) {
+
+  /**
+   * The rights of a file.
+   *
+   * @param mode three octal digits
+   */
+  public record Access(String mode, String owner, String group) {
+    /** Everybody reads it, and root writes it. */
+    public static final Access PUBLIC = new Access("644", "root", "root");
+
+    private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,31}";
+
+    /** Whether the values are safe as words of a command, and give no special rights. */
+    public boolean isPlain() {
+      return mode.matches("[0-7]{3}") && owner.matches(NAME) && group.matches(NAME);
+    }
+  }
+
+  public static MachineFile of(Path path, Access access, byte[] content) {
+    return new MachineFile(path, access, BaseEncoding.base64().encode(content));
+  }
+
+  public byte[] content() {
+    return BaseEncoding.base64().decode(base64);
+  }
+
+  MachineFile with(byte[] content) {
+    return of(path, access, content);
+  }
+
+  /** Omits the content, which may be a key. */
+  @Override
+  public String toString() {
+    return path.toString();
+  }
+}

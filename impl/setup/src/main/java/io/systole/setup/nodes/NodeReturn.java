@@ -1,0 +1,44 @@
+package io.systole.setup.nodes;
+
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Watches a node leave the cluster and come back. Safe to use from any thread. */
+public final class NodeReturn {
+
+  private final String node;
+  private final CountDownLatch returned = new CountDownLatch(1);
+  private boolean left;
+
+  public NodeReturn(String node) {
+    this.node = node;
+  }
+
+  /** The CIB is now like this. */
+  public synchronized void seen(Element cib) {
+    boolean member =
+        cib.child("status").stream()
+            .flatMap(status -> status.children("node_state").stream())
+            .filter(state -> state.attribute("uname", "").equals(node))
+            .anyMatch(state ->
+                state.attribute("join", "").equals("member")
+                    && state.attribute("crmd", "").equals("online"));
+    if (!member) {
+      left = true;
+    } else if (left) {
+      returned.countDown();
+    }
+  }
+
+  /** Waits until the node has left and is a member again; false if that took too long. */
+  public boolean await(Duration patience) {
+    try {
+      return returned.await(patience.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+}

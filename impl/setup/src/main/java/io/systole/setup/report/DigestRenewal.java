@@ -1,0 +1,169 @@
+package io.systole.setup.report;
+
+import io.systole.cib.SecretNames;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.ParameterDigest;
+import io.systole.cib.history.RunningOperations;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.kernel.NodeName;
+import io.systole.node.journal.ClusterEvent;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.Digests;
+import io.systole.scheduler.state.HistoryEntry;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * Replaces the digests of a CIB whose secrets were hidden. The old ones would let passwords be
+ * guessed, and without any the scheduler would restart each resource. A digest that fitted the real
+ * parameters becomes that of the hidden ones, and any other becomes one that fits nothing.
+ */
+final class DigestRenewal {
+
+  private static final String UNFENCING = "stonith-on";
+  private static final String STALE = "0".repeat(32);
+  private static final Pattern DEVICE_DIGEST = Pattern.compile("([^,:]*)(:[^,]*:)([0-9a-f]{32})");
+  private static final List<String> ATTRIBUTES =
+      List.of("op-digest", "op-restart-digest", "digest");
+
+  private final Plan real;
+  private final Plan masked;
+  private final Digests realDigests;
+  private final Digests maskedDigests;
+  private final Map<Place, Map<String, String>> renewed = new HashMap<>();
+
+  /** An outdated digest may be the right one of another resource, node or operation. */
+  private record Place(String node, String resource, String task, long intervalMillis) {
+    Place {
+      node = NodeName.key(node);
+      resource = ClusterEvent.primitive(resource);
+    }
+  }
+
+  private record Call(Resource resource, Node node, String task, long intervalMillis) {}
+
+  private DigestRenewal(Plan real, Plan masked) {
+    this.real = real;
+    this.masked = masked;
+    this.realDigests = new Digests(real.cluster(), real.assignment()::node);
+    // A container's place is part of some parameters, and the stale digests may have changed it.
+    this.maskedDigests =
+        new Digests(
+            masked.cluster(),
+            container -> {
+              Resource same = real.cluster().resource(container.id());
+              Node place = same == null ? null : real.assignment().node(same);
+              return place == null ? null : masked.cluster().node(place.name());
+            });
+  }
+
+  /** The CIB {@code masked}, which still has the digests of {@code real}, with new ones. */
+  static Element of(Element real, Element masked, long nowSeconds) {
+    DigestRenewal renewal =
+        new DigestRenewal(
+            Plan.of(EffectiveCib.of(real), nowSeconds, Origin.LIVE),
+            Plan.of(EffectiveCib.of(masked), nowSeconds, Origin.LIVE));
+    List<Intent> running = RunningOperations.in(real);
+    for (Resource resource : renewal.real.cluster().resources()) {
+      renewal.histories(resource);
+      renewal.unfencings(resource);
+      running.forEach(intent -> renewal.operation(resource, intent.call()));
+    }
+    return masked.withChildren(
+        masked.children().stream()
+            .map(part -> part.is("status") ? renewal.rewritten(part, "", "") : part)
+            .toList());
+  }
+
+  private void histories(Resource resource) {
+    resource
+        .status()
+        .histories()
+        .forEach((node, history) -> history.entries().forEach(one -> entry(resource, node, one)));
+  }
+
+  private void entry(Resource resource, Node node, HistoryEntry entry) {
+    Call call = new Call(resource, node, entry.task(), entry.intervalMillis());
+    renew(call, UnaryOperator.identity());
+    renew(call, all -> Digests.strict(all, entry));
+  }
+
+  private void unfencings(Resource resource) {
+    if (real.cluster().unfencingDevices().contains(resource.id())) {
+      for (Node node : real.cluster().nodes()) {
+        Call call = new Call(resource, node, UNFENCING, 0);
+        renew(call, UnaryOperator.identity());
+        renew(call, all -> Digests.withoutSecrets(all, SecretNames.NOT_IN_DIGESTS, resource));
+      }
+    }
+  }
+
+  private void operation(Resource resource, Intent.Call call) {
+    String id = ClusterEvent.primitive(call.resource());
+    Node node = resource.configId().equals(id) ? real.cluster().node(call.node().value()) : null;
+    if (node != null) {
+      renew(
+          new Call(resource, node, call.operation(), call.intervalMillis()),
+          UnaryOperator.identity());
+    }
+  }
+
+  private void renew(Call call, UnaryOperator<Map<String, String>> part) {
+    Resource resource = masked.cluster().resource(call.resource().id());
+    Node node = masked.cluster().node(call.node().name());
+    if (resource != null && node != null) {
+      Map<String, String> before =
+          realDigests.parameters(call.resource(), call.node(), call.task(), call.intervalMillis());
+      Map<String, String> after =
+          maskedDigests.parameters(resource, node, call.task(), call.intervalMillis());
+      renewed
+          .computeIfAbsent(
+              new Place(node.name(), resource.id(), call.task(), call.intervalMillis()),
+              _ -> new HashMap<>())
+          .put(ParameterDigest.of(part.apply(before)), ParameterDigest.of(part.apply(after)));
+    }
+  }
+
+  /** Takes an element of the status, with the node and the resource that it is part of. */
+  private Element rewritten(Element element, String outerNode, String outerResource) {
+    String node = element.attribute(element.is("node_state") ? "uname" : "node", outerNode);
+    String resource =
+        element.attribute(element.is("lrm_resource") ? "id" : "resource", outerResource);
+    Element result =
+        element
+            .withChildren(
+                element.children().stream().map(one -> rewritten(one, node, resource)).toList())
+            .without("op-secure-digest");
+    for (String name : ATTRIBUTES) {
+      String digest = element.attribute(name, "");
+      if (!digest.isEmpty()) {
+        OperationRecord call = new OperationRecord(element);
+        String task = element.attribute("task", call.operation());
+        result =
+            result.with(
+                name, fitting(new Place(node, resource, task, call.intervalMillis()), digest));
+      }
+    }
+    if (element.attribute("name", "").matches("#digests-(all|secure)")) {
+      String value =
+          DEVICE_DIGEST
+              .matcher(element.attribute("value", ""))
+              .replaceAll(one ->
+                  "$1$2" + fitting(new Place(node, one.group(1), UNFENCING, 0), one.group(3)));
+      return result.with("value", value);
+    }
+    return result;
+  }
+
+  private String fitting(Place place, String digest) {
+    return renewed.getOrDefault(place, Map.of()).getOrDefault(digest, STALE);
+  }
+}

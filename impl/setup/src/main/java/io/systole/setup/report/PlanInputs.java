@@ -1,0 +1,133 @@
+package io.systole.setup.report;
+
+import com.google.common.collect.ImmutableMap;
+import io.systole.admin.AdminException;
+import io.systole.admin.cib.Redaction;
+import io.systole.admin.snapshots.Archive;
+import io.systole.admin.snapshots.Kept;
+import io.systole.admin.snapshots.Replay;
+import io.systole.admin.timeline.EventTexts;
+import io.systole.admin.timeline.TimeSpan;
+import io.systole.cib.history.RunningOperations;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.node.snapshots.Snapshot;
+import io.systole.node.snapshots.SnapshotQuery;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The plans of a report: their inputs without secrets, as files for {@code crm_simulate -x}. */
+final class PlanInputs {
+
+  static final String INDEX = "index.txt";
+
+  private static final int MAX_PLANS = 1000;
+
+  /** About the size of an element as indented text. */
+  private static final int ELEMENT_CHARS = 100;
+
+  private final Archive archive;
+  private final Redaction redaction;
+  private final Map<String, String> files = new TreeMap<>();
+
+  /** The newest first. */
+  private final List<String> index = new ArrayList<>();
+
+  private PlanInputs(Archive archive, Redaction redaction) {
+    this.archive = archive;
+    this.redaction = redaction;
+  }
+
+  /** The texts by their names. The oldest plans are left out beyond about {@code maxChars}. */
+  static ImmutableMap<String, String> collect(
+      Archive archive, TimeSpan span, Redaction redaction, long maxChars) throws AdminException {
+    List<Kept> plans =
+        archive.list(
+            new SnapshotQuery(
+                SnapshotQuery.span(span.from().toEpochMilli(), span.to().toEpochMilli()),
+                false,
+                Optional.empty(),
+                SnapshotQuery.Order.NEWEST_FIRST,
+                MAX_PLANS + 1));
+    PlanInputs inputs = new PlanInputs(archive, redaction);
+    Map<Kept, byte[]> fetched = inputs.fetch(plans, maxChars);
+    long left = maxChars;
+    int taken = 0;
+    for (Map.Entry<Kept, byte[]> one : fetched.entrySet()) {
+      left -= inputs.add(one.getKey(), one.getValue(), left);
+      if (left < 0) {
+        break;
+      }
+      taken++;
+    }
+    if (taken < plans.size()) {
+      inputs.index.add("(some plans are left out: they exceed --max-size, or can't be read)");
+    }
+    archive.gaps().forEach(gap -> inputs.index.add("(" + gap.node() + ": " + gap.reason() + ")"));
+    inputs.index.add("Replay a plan with: crm_simulate --simulate -x FILE");
+    inputs.files.put(INDEX, String.join("\n", inputs.index.reversed()) + "\n");
+    return ImmutableMap.copyOf(inputs.files);
+  }
+
+  /** The input of a plan without secrets, with its time, and with digests that fit it. */
+  static Element masked(Snapshot snapshot, Redaction redaction) {
+    Element real = RunningOperations.asPending(Replay.dated(snapshot));
+    return DigestRenewal.of(real, redaction.values(real), snapshot.summary().nowSeconds());
+  }
+
+  /** Learns all secrets first: the text of a failure may quote a password of an older plan. */
+  private Map<Kept, byte[]> fetch(List<Kept> plans, long maxChars) throws AdminException {
+    Map<Kept, byte[]> fetched = new LinkedHashMap<>();
+    long chars = 0;
+    for (Kept plan : plans) {
+      if (chars > maxChars || fetched.size() >= MAX_PLANS) {
+        break;
+      }
+      Optional<byte[]> packed = archive.packed(plan);
+      Optional<Snapshot> snapshot = packed.flatMap(bytes -> archive.unpacked(plan, bytes));
+      if (snapshot.isPresent()) {
+        redaction.learnAll(snapshot.get().cib());
+        chars += (long) snapshot.get().cib().size() * ELEMENT_CHARS;
+        fetched.put(plan, packed.orElseThrow());
+      }
+    }
+    return fetched;
+  }
+
+  /** Adds the file if it fits, and returns its size. */
+  private int add(Kept plan, byte[] packed, long room) {
+    Snapshot snapshot = archive.unpacked(plan, packed).orElseThrow();
+    Element cib = masked(snapshot, redaction);
+    String text = Xml.writeIndented(cib);
+    if (text.length() <= room) {
+      String name = ReportFiles.plain(plan.node() + "-" + plan.name().label() + ".xml");
+      files.put(name, text);
+      index.add(
+          EventTexts.TIME.format(plan.time())
+              + " "
+              + name
+              + ": "
+              + redaction.of(plan.source().stepsText())
+              + remark(snapshot, cib));
+    }
+    return text.length();
+  }
+
+  /** A simulation knows neither the running operations' results nor the DC's ages of failures. */
+  private static String remark(Snapshot snapshot, Element cib) {
+    Plan simulated = Plan.of(EffectiveCib.of(cib), snapshot.summary().nowSeconds(), Origin.SAVED);
+    if (Replay.hasDecisionsOf(snapshot, simulated)) {
+      return "";
+    }
+    return RunningOperations.any(cib)
+        ? " (operations were under way; systole plan --cib FILE plans beside them, as the DC did)"
+        : " (a simulation gives other steps)";
+  }
+}

@@ -1,0 +1,39 @@
+package io.systole.setup.report;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.shell.NodeShell;
+import io.systole.admin.shell.Shell;
+import io.systole.kernel.NodeName;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Further files of a report, and the way to the other nodes.
+ *
+ * @param logFiles to collect on each node
+ * @param user to log in as, instead of the caller
+ * @param command with its arguments, in place of ssh; empty for ssh
+ */
+public record ReportSources(List<String> logFiles, Optional<String> user, List<String> command) {
+
+  Shell shell(String node, String self) throws AdminException {
+    NodeShell usual = NodeShell.of(node, self, NodeShell.BRIEF);
+    if (NodeName.same(node, self)) {
+      return usual;
+    }
+    List<String> ssh = usual.launcher().subList(0, usual.launcher().size() - 1);
+    ImmutableList.Builder<String> launcher = ImmutableList.builder();
+    launcher.addAll(command.isEmpty() ? ssh : command);
+    launcher.add(user.map(name -> name + "@").orElse("") + node);
+    return new NodeShell(node, launcher.build(), usual.limit());
+  }
+
+  /** The options with which another node collects the same files. */
+  String partOptions() {
+    return logFiles.stream()
+        .map(file -> " --logfile=" + Shell.quoted(file))
+        .collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,91 @@
+package io.systole.setup.takeover;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.base.Ascii;
+import io.systole.admin.shell.Shell;
+import io.systole.xml.Element;
+import java.nio.file.Path;
+import java.time.ZoneId;
+
+/** A cluster manager, with the scripts that hand a node to it. Each script may be repeated. */
+public enum Manager {
+  PACEMAKER("/var/lib/pacemaker/lrm/secrets"),
+  SYSTOLE("/var/lib/systole/secrets");
+
+  /** The alias goes first; after it the name means Pacemaker's own unit. */
+  static final String STOP_BOTH =
+      """
+      systemctl stop systole; systemctl disable systole; systemctl disable pacemaker
+      systemctl stop pacemaker & stop=$!
+      # A pacemakerd that was started beside SBD waits for it at its end, also if SBD is gone.
+      for try in $(seq 600); do
+        systemctl is-active pacemaker | grep -qxE 'active|deactivating' || break
+        if ! systemctl -q is-active sbd &&
+            crmadmin --pacemakerd --output-as=xml 2>&1 | grep -q shutdown_complete; then
+          systemctl kill --kill-who=main --signal=KILL pacemaker || true
+        fi
+        sleep 0.5
+      done
+      wait $stop
+      """;
+
+  private static final String PREPARE =
+      """
+      if [ ! -e "$kept/done" ]; then
+        mkdir -p -m 700 "$kept" /var/lib/systole
+        for state in /var/lib/pacemaker/cib /var/lib/systole/cib /var/lib/systole/cib-history \\
+            /var/lib/systole/executor "$new"; do
+          [ ! -e "$state" ] || mv "$state" "$kept/$(echo "${state#/var/lib/}" | tr / -)"
+        done
+        touch "$kept/done"
+      fi
+      install -d -m 750 -o hacluster -g haclient /var/lib/pacemaker/cib
+      [ ! -d "$old" ] || { mkdir -p "$new" && cp -a "$old/." "$new"; }
+      # A manager removes only its own file, and with the other's a unit could not stop before it.
+      for file in /run/systemd/system/*.d/"50-$from.conf"; do
+        [ ! -e "$file" ] || mv "$file" "${file%/*}/50-$to.conf"
+      done
+      systemctl daemon-reload
+      /usr/lib/systole/libexec/shared-paths "$paths"
+      """;
+
+  private final String secrets;
+
+  Manager(String secrets) {
+    this.secrets = secrets;
+  }
+
+  public Manager other() {
+    return this == SYSTOLE ? PACEMAKER : SYSTOLE;
+  }
+
+  /** The CIB with which this manager decides as the other one did. */
+  public Element reading(Element cib) {
+    return this == SYSTOLE ? TakeoverChecks.withTimeZone(cib, ZoneId.systemDefault()) : cib;
+  }
+
+  Path secrets() {
+    return Path.of(secrets);
+  }
+
+  public String unit() {
+    return Ascii.toLowerCase(name());
+  }
+
+  /**
+   * Moves the state of both managers aside, so that this one begins without resources, and gives it
+   * the secrets and the commands.
+   */
+  String prepare(Path kept) {
+    return lenientFormat(
+        "from=%s to=%s kept=%s old=%s new=%s paths=%s\n%s",
+        other().unit(),
+        unit(),
+        Shell.quoted(kept.toString()),
+        other().secrets,
+        secrets,
+        this == SYSTOLE ? "claim" : "release",
+        PREPARE);
+  }
+}

@@ -1,0 +1,76 @@
+package io.systole.setup.takeover;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.Session;
+import io.systole.admin.checks.RemoteRights;
+import io.systole.admin.checks.Sbd;
+import io.systole.admin.shell.NodeShell;
+import io.systole.agents.AgentSettings;
+import io.systole.agents.CommandRunner;
+import io.systole.kernel.NodeName;
+import io.systole.node.HostSettings;
+import io.systole.node.access.RemoteTls;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.secrets.Secrets;
+import io.systole.remote.Handshake;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.xml.Element;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** All that only a node itself can find out before Systole takes it over. Nothing is changed. */
+public record NodeTrial(Session session, ClusterState cluster, Node node) {
+
+  /** Elements of the kinds of {@link TrialResult}. */
+  public ImmutableList<Element> run() throws AdminException {
+    NodeConfiguration own;
+    try {
+      own = session.configuration();
+    } catch (AdminException e) {
+      return ImmutableList.of(TrialResult.OBSTACLE.saying(String.valueOf(e.getMessage())));
+    }
+    ImmutableList.Builder<Element> found = ImmutableList.builder();
+    if (!NodeName.same(own.node().value(), node.name())) {
+      found.add(
+          TrialResult.OBSTACLE.saying(
+              "Systole would run as " + own.node() + "; name the node in " + own.file()));
+    }
+    if (RemoteHandover.isNeeded(cluster)) {
+      try {
+        // No connection is tried: a remote node would report it to Pacemaker as an intruder.
+        var _ = RemoteTls.handshake(own.remoteNodes());
+      } catch (Handshake.RejectedException e) {
+        found.add(TrialResult.OBSTACLE.saying("remote nodes can't be reached: " + e.getMessage()));
+      }
+    }
+    for (RemoteRights.Refusal refusal :
+        RemoteRights.refusals(cluster, session.agentCatalog()::script)) {
+      found.add(
+          TrialResult.ADVICE.saying(
+              "warning: " + refusal.text() + "; under Systole: " + refusal.remedy()));
+    }
+    found.addAll(new WatchdogTrial(Sbd.of(NodeShell.local(NodeShell.BRIEF)), own, cluster).run());
+    HostSettings.withoutEffect(HostSettings.ofFiles(own))
+        .forEach(text -> found.add(TrialResult.WARNING.saying(text)));
+    Secrets secrets = Secrets.in(Manager.PACEMAKER.secrets());
+    return found
+        .addAll(new AgentTrial(besidePacemaker(session.agents()), secrets, cluster).run(node))
+        .build();
+  }
+
+  /** Agents ask the cluster by Pacemaker's commands, and ours have no daemons yet. */
+  private static AgentSettings besidePacemaker(AgentSettings own) {
+    Map<String, String> environment = new TreeMap<>(own.environment());
+    environment.put("PATH", CommandRunner.PATH);
+    environment.put("HA_SBIN_DIR", "/usr/sbin");
+    return new AgentSettings(
+        own.own(),
+        own.ocfRoots(),
+        own.fenceFolders(),
+        ImmutableSortedMap.copyOf(environment),
+        own.services());
+  }
+}

@@ -1,0 +1,256 @@
+package io.systole.setup.takeover;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Stopwatch;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.shell.NodeShell;
+import io.systole.admin.shell.Shell;
+import io.systole.cib.options.ClusterOption;
+import io.systole.cib.values.Values;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.Resource;
+import io.systole.setup.nodes.Steps;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * Carries out the steps of a {@link Journal}. Both directions are the same, since both managers
+ * have the same commands; the ones on the path are those of the manager that has the node.
+ */
+public record Takeover(
+    Consumer<String> progress, Shell here, ImmutableList<NodeShell> nodes, boolean force) {
+  public static final String QUERY = "cibadmin --query";
+
+  private static final String WAIT = "crm_resource --wait --timeout=600s";
+
+  /** A node that restarts changes the membership twice. */
+  private static final int ATTEMPTS = 4;
+
+  /** A step that has taken longer is not repeated. */
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  /** Pacemaker has no event for it, and waits 20 s for a coordinator that is not there. */
+  private static final String AWAIT_NODES =
+      """
+      for try in $(seq 600); do
+        joined=$(cibadmin -Q -o status 2>/dev/null | grep -v remote_node= |
+          grep -c '<node_state .* join="member"' || true)
+        [ "$joined" != "$count" ] || exit 0
+        sleep 0.3
+      done
+      crm_mon -1 >&2 || true
+      echo 'not all nodes have joined' >&2; exit 1
+      """;
+
+  /** Attributes that each manager sets for itself. */
+  private static final Pattern OWN =
+      Pattern.compile("shutdown|terminate|#feature-set|#health-systole.*");
+
+  public void run(Journal begun) throws AdminException {
+    Journal journal = begun;
+    for (journal.store(); journal.next() != Journal.Step.DONE; journal.store()) {
+      progress.accept("step: " + Ascii.toLowerCase(journal.next().name()));
+      take(journal);
+      journal = journal.advanced(journal.next() == Journal.Step.FREEZE ? frozen() : journal.cib());
+    }
+  }
+
+  /**
+   * A node whose daemons restart can make a command of the manager fail. Since nothing is recovered
+   * meanwhile, the step is then repeated when that node is back.
+   */
+  void take(Journal journal) throws AdminException {
+    Stopwatch since = Stopwatch.createStarted();
+    for (int attempt = 1; ; attempt++) {
+      try {
+        attempt(journal);
+        return;
+      } catch (AdminException e) {
+        boolean patient = attempt < ATTEMPTS && since.elapsed().compareTo(PATIENCE) < 0;
+        if (!patient || e.kind() != Kind.ERROR || !journal.next().asksTheManager()) {
+          throw e;
+        }
+        progress.accept(String.valueOf(e.getMessage()));
+        e.remedy().lines().forEach(line -> progress.accept("  " + line));
+        progress.accept("trying again when all nodes have joined");
+        awaitNodes();
+      }
+    }
+  }
+
+  private void attempt(Journal journal) throws AdminException {
+    switch (journal.next()) {
+      case FREEZE, REFREEZE -> maintain(true);
+      case STOP -> onAll(Manager.STOP_BOTH);
+      case PREPARE -> onAll(journal.to().prepare(Journal.FOLDER.resolve(journal.id())));
+      case START -> {
+        onAll("systemctl enable --now " + journal.to().unit());
+        awaitNodes();
+      }
+      case LOAD -> load(journal);
+      case CONNECT -> connect(journal);
+      case COMPARE -> compare(journal);
+      case THAW -> maintain(journal.maintenance());
+      case DONE -> throw new IllegalStateException("nothing follows the last step");
+    }
+  }
+
+  private void awaitNodes() throws AdminException {
+    String _ = here.must("count=" + nodes.size() + "\n" + AWAIT_NODES);
+  }
+
+  private void maintain(boolean on) throws AdminException {
+    String _ = here.must("crm_attribute --name maintenance-mode --update " + on + "; " + WAIT);
+  }
+
+  /** A manager stops what it still manages when it is stopped itself. */
+  private Element frozen() throws AdminException {
+    Element cib = here.document(QUERY);
+    for (Resource resource : Services.present(cib).resources()) {
+      if (resource.status().managed() && !resource.status().running().isEmpty()) {
+        throw new AdminException(
+            Kind.UNSAFE,
+            resource.id() + " is managed in spite of maintenance-mode",
+            "Remove the setting or rule that overrides it.");
+      }
+    }
+    return cib;
+  }
+
+  private void onAll(String script) throws AdminException {
+    for (NodeShell node : nodes) {
+      new Steps(progress).run(node, script);
+    }
+  }
+
+  /** The configuration comes last, so that its first plan knows scores, counts and tickets. */
+  private void load(Journal journal) throws AdminException {
+    String _ = here.must("sh -e", Shell.bytes(statusScript(journal.cib())));
+    configure(configuration(journal));
+  }
+
+  /** Connects to the remote nodes, has them probed, and freezes the cluster again. */
+  private void connect(Journal journal) throws AdminException {
+    Element frozen = configuration(journal);
+    configure(frozen);
+    String _ = here.must(WAIT);
+    refuse(TakeoverChecks.planOfConnecting(here.document(QUERY)), "connecting to the remote nodes");
+    configure(RemoteHandover.connecting(frozen));
+    String _ = here.must(WAIT);
+    configure(frozen);
+    String _ = here.must("sh -e", Shell.bytes(lines(attributeUpdates(journal.cib(), true))));
+  }
+
+  /** The frozen CIB as the new manager has to get it. */
+  private Element configuration(Journal journal) throws AdminException {
+    String version =
+        Services.present(here.document(QUERY)).options().text(ClusterOption.DC_VERSION);
+    return TakeoverChecks.withOptions(
+        journal.to().reading(journal.cib()), pair -> translated(pair, version));
+  }
+
+  private void configure(Element cib) throws AdminException {
+    String _ =
+        here.must(
+            "cibadmin --replace --scope configuration --xml-pipe",
+            Shell.bytes(Xml.write(cib.child("configuration").orElseThrow())));
+  }
+
+  /** An option under the name that every version of both managers knows. */
+  private static Element translated(Element pair, String version) {
+    String name = pair.attribute("name", "");
+    if (name.equals(ClusterOption.DC_VERSION.word())) {
+      return pair.with("value", version);
+    }
+    return Arrays.stream(ClusterOption.values())
+        .filter(option -> option.word().equals(name))
+        .flatMap(option -> option.facts().olderNames().stream())
+        .findFirst()
+        .map(older -> pair.with("name", older))
+        .orElse(pair);
+  }
+
+  static String statusScript(Element cib) {
+    Element root =
+        Element.builder("cib")
+            .attributes(
+                Maps.filterKeys(
+                    cib.attributes(), name -> name.matches("validate-with|remote-.*-port")))
+            .build();
+    List<String> commands = new ArrayList<>();
+    commands.add("cibadmin --modify --xml-text " + Shell.quoted(Xml.write(root)));
+    cib.at("status", "tickets")
+        .ifPresent(tickets ->
+            commands.add(
+                "cibadmin --modify --allow-create --scope status --xml-text "
+                    + Shell.quoted(Xml.write(Element.of("status").plus(tickets)))));
+    commands.addAll(attributeUpdates(cib, false));
+    return lines(commands);
+  }
+
+  private static String lines(List<String> commands) {
+    return String.join("\n", commands) + "\n";
+  }
+
+  /** A manager takes the attributes of a remote node only when it knows that node. */
+  private static List<String> attributeUpdates(Element cib, boolean ofRemoteNodes) {
+    List<String> commands = new ArrayList<>();
+    for (Element state : cib.child("status").orElseThrow().children("node_state")) {
+      if (Values.isTrue(state.attribute("remote_node", "")) == ofRemoteNodes) {
+        for (Element attributes : state.children("transient_attributes")) {
+          attributes.children().forEach(set -> commands.addAll(updates(state, set)));
+        }
+      }
+    }
+    return commands;
+  }
+
+  private static List<String> updates(Element state, Element set) {
+    return set.children("nvpair").stream()
+        .filter(pair -> pair.has("value") && !OWN.matcher(pair.attribute("name", "")).matches())
+        .map(pair ->
+            lenientFormat(
+                "attrd_updater --node=%s --name=%s --update=%s%s",
+                Shell.quoted(state.attribute("uname", "")),
+                Shell.quoted(pair.attribute("name", "")),
+                Shell.quoted(pair.attribute("value", "")),
+                set.is("utilization") ? " --utilization" : ""))
+        .toList();
+  }
+
+  private void compare(Journal journal) throws AdminException {
+    List<String> differences = differences(journal);
+    if (!differences.isEmpty()) {
+      // A node may have been away just then.
+      awaitNodes();
+      differences = differences(journal);
+    }
+    refuse(differences, "the end of the maintenance");
+  }
+
+  private void refuse(List<String> changes, String cause) throws AdminException {
+    changes.forEach(progress);
+    if (!changes.isEmpty() && !force) {
+      throw new AdminException(
+          Kind.UNSAFE,
+          cause + " would change something",
+          "Remove the cause, or accept it with --force.");
+    }
+  }
+
+  private List<String> differences(Journal journal) throws AdminException {
+    String _ = here.must(WAIT);
+    return TakeoverChecks.differences(journal.cib(), here.document(QUERY));
+  }
+}

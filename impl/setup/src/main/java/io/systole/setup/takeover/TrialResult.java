@@ -1,0 +1,27 @@
+package io.systole.setup.takeover;
+
+import com.google.common.base.Ascii;
+import io.systole.xml.Element;
+
+/** The kinds of what a node finds before a takeover. */
+public enum TrialResult {
+  /** Nothing overrules it. */
+  OBSTACLE,
+  /** {@code --force} overrules it. */
+  PROBLEM,
+  WARNING,
+  /** A line of instructions, which is printed once for all nodes. */
+  ADVICE;
+
+  Element saying(String text) {
+    return Element.of(word(), "text", text);
+  }
+
+  public boolean is(Element found) {
+    return found.is(word());
+  }
+
+  private String word() {
+    return Ascii.toLowerCase(name());
+  }
+}
