@@ -224,5 +224,5 @@ run_command() {
     relayed=$?
     [ "$relayed" = 199 ] || exit "$relayed"
   fi
-  run_tool io.systole.tools.pacemaker.PacemakerCommands "$@"
+  run_tool io.systole.tools.PacemakerCommands "$@"
 }

@@ -6,7 +6,7 @@ import io.systole.admin.status.ClusterStatus.Node;
 import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.admin.status.ClusterStatus.Role;
 import io.systole.demo.local.StatusWatch;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.systole.admin.AdminException;
 import io.systole.console.Console;
 import io.systole.console.Settings;
 import io.systole.demo.local.LocalLayout.LocalNode;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;

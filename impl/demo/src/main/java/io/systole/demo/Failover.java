@@ -13,7 +13,7 @@ import io.systole.demo.local.LocalLayout.LocalNode;
 import io.systole.demo.local.Placement;
 import io.systole.kernel.trace.TraceProblem;
 import io.systole.kernel.trace.TraceReport;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import io.systole.tools.status.SummaryText;
 import io.systole.tools.trace.RecordCommand;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import io.systole.admin.access.ClusterClient;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.demo.local.LocalCluster;
 import io.systole.demo.local.LocalLayout.LocalNode;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import io.systole.tools.status.SummaryText;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

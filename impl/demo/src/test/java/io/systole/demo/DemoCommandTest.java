@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
-import io.systole.tools.Command;
+import io.systole.tools.command.Command;
 import java.util.ServiceLoader;
 import org.apache.commons.cli.Option;
 import org.junit.jupiter.api.Test;

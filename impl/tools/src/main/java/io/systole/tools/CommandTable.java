@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import io.systole.admin.AdminException;
 import io.systole.admin.Suggestions;
+import io.systole.admin.file.WantedConfiguration;
 import io.systole.cib.SpellingSuggestions;
 import io.systole.tools.alerts.AlertCommands;
 import io.systole.tools.cib.CibCommands;
@@ -13,6 +14,9 @@ import io.systole.tools.cib.CibLogCommand;
 import io.systole.tools.cib.CibQueryCommand;
 import io.systole.tools.cib.CibShowCommand;
 import io.systole.tools.cib.UpgradeCommand;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.EditCommand;
 import io.systole.tools.configuration.AclCommands;
 import io.systole.tools.configuration.ApplyCommand;
 import io.systole.tools.configuration.ConstraintCommands;
@@ -108,7 +112,7 @@ final class CommandTable {
             .addAll(AclCommands.all())
             .addAll(SecretCommands.all())
             .addAll(FenceLevelCommands.all())
-            .add(new ExportCommand(), new ApplyCommand())
+            .add(new ExportCommand(), new ApplyCommand(CommandTable::parser))
             .add(new MetricsCommand())
             .addAll(ConsoleCommands.all())
             .add(new ReportCommand())
@@ -194,6 +198,24 @@ final class CommandTable {
           Suggestions.sentence(args.get(1), seconds));
     }
     return AdminException.usage("there is no command '" + first + "'", suggestion(first));
+  }
+
+  /** Reads the command lines of a file for {@code systole apply}. */
+  private static WantedConfiguration.Parser parser(Context context) {
+    CommandTable table = all();
+    return words -> {
+      if (words.isEmpty()) {
+        throw AdminException.usage(
+            "the command is missing", "See: systole export --output-as=commands");
+      }
+      Match match = table.match(words).orElseThrow(() -> table.unknown(words));
+      if (!(match.command() instanceof EditCommand command)) {
+        throw AdminException.usage(
+            "'" + match.command().usage().words() + "' does not describe a configuration",
+            "Use the commands that 'systole export --output-as=commands' prints.");
+      }
+      return command.edit(context, Systole.parse(command, match.rest()));
+    };
   }
 
   /** People leave out the first word, as in {@code systole switchover}. */

@@ -3,7 +3,7 @@ package io.systole.tools;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Ascii;
-import io.systole.tools.pacemaker.PacemakerCommands;
+import io.systole.tools.command.Command;
 import io.systole.tools.simulate.SimulateCommand;
 import java.util.List;
 import java.util.SortedSet;

@@ -3,12 +3,13 @@ package io.systole.tools;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ListMultimap;
+import io.systole.tools.command.Command;
 import java.util.Collection;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** Help as text, made from the commands' own tables. */
-public final class Help {
+final class Help {
 
   private static final int LEFT = 30;
   private static final int WIDTH = 96;
@@ -78,7 +79,7 @@ public final class Help {
   }
 
   /** The help of a command that goes by a name of its own. */
-  public static String ofProgram(String name, String summary, Options options) {
+  static String ofProgram(String name, String summary, Options options) {
     StringBuilder out = new StringBuilder();
     out.append("usage: ").append(name).append(" OPTION...\n\n").append(summary).append("\n\n");
     out.append("options:\n");

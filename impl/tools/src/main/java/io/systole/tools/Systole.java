@@ -5,6 +5,17 @@ import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
 import io.systole.admin.Suggestions;
 import io.systole.admin.Version;
+import io.systole.tools.command.ChangeOutput;
+import io.systole.tools.command.ChangingCommand;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.JsonOutput;
+import io.systole.tools.command.OutputFormat;
+import io.systole.tools.command.ProcessExit;
+import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Terminal;
+import io.systole.tools.command.ToolException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -40,7 +51,7 @@ public final class Systole {
   }
 
   /** Shows the status and the help, for the archive of classes that is made meanwhile. */
-  public static ExitCode rehearse(Terminal terminal, String config) {
+  static ExitCode rehearse(Terminal terminal, String config) {
     Systole tool = new Systole(CommandTable.all(), terminal);
     ExitCode _ = tool.run(List.of("help"));
     return tool.run(List.of("status", "--config", config));

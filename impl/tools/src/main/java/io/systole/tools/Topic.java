@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
+import io.systole.tools.command.Command;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;

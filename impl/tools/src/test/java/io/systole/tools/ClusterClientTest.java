@@ -13,6 +13,7 @@ import io.systole.ipc.IpcServer;
 import io.systole.ipc.Peer;
 import io.systole.ipc.ServerHandler;
 import io.systole.ipc.ServerOptions;
+import io.systole.tools.command.ExitCode;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.testing.LoneNode;
+import io.systole.tools.command.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.admin.AdminException;
 import io.systole.admin.file.CommandFile;
 import io.systole.testing.FileCluster;
+import io.systole.tools.command.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,6 +2,8 @@ package io.systole.tools;
 
 import io.systole.admin.Caller;
 import io.systole.testing.LoneNode;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

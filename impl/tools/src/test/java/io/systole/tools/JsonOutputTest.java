@@ -9,6 +9,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.json.RecordJson;
 import io.systole.admin.metrics.Metrics;
 import io.systole.testing.LoneNode;
+import io.systole.tools.command.JsonOutput;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

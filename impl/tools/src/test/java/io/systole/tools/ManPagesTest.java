@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.options.CibOption;
 import io.systole.cib.options.OptionScope;
+import io.systole.tools.command.Command;
 import io.systole.tools.pacemaker.PacemakerCommand;
-import io.systole.tools.pacemaker.PacemakerCommands;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.commons.cli.Option;

@@ -10,6 +10,7 @@ import io.systole.admin.pictures.TimeChart;
 import io.systole.admin.pictures.TimeChart.Bar;
 import io.systole.admin.pictures.Tone;
 import io.systole.testing.cibs.Suites;
+import io.systole.tools.command.ExitCode;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Files;

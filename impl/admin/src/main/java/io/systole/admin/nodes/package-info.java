@@ -1,4 +1,4 @@
-/** Actions on nodes: set-up, drain, fencing. */
+/** Actions on nodes: standby, maintenance, drain, fencing. */
 @NullMarked
 package io.systole.admin.nodes;
 

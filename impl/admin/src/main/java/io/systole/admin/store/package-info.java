@@ -1,4 +1,4 @@
-/** The condition of the store for applications, the consent to an old copy, and snapshots. */
+/** The condition of the store for applications, and the consent to an old copy. */
 @NullMarked
 package io.systole.admin.store;
 

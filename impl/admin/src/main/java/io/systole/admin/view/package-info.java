@@ -1,4 +1,4 @@
-/** Computes plans and states on the whole CIB, and filters them for a user afterwards. */
+/** A user's view of the CIB, and the questions that the CIB manager answers for such a user. */
 @NullMarked
 package io.systole.admin.view;
 

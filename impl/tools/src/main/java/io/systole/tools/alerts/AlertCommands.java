@@ -7,12 +7,12 @@ import io.systole.admin.edits.CreateAlert;
 import io.systole.admin.edits.DeleteObjects;
 import io.systole.admin.listing.AlertList;
 import io.systole.cib.Shown;
-import io.systole.tools.Command;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.Context;
-import io.systole.tools.ReadingCommand;
-import io.systole.tools.SimpleEdit;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Command.Usage;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.SimpleEdit;
+import io.systole.tools.command.UsageBuilder;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole alert ...}. */

@@ -2,10 +2,10 @@ package io.systole.tools.cib;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.status.SetAside;
-import io.systole.tools.Context;
-import io.systole.tools.ReadingCommand;
-import io.systole.tools.Terminal;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Terminal;
+import io.systole.tools.command.UsageBuilder;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole cib aside}: a configuration that has lost against another part's. */

@@ -2,11 +2,11 @@ package io.systole.tools.cib;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.status.SetAside;
-import io.systole.tools.ChangeOutput;
-import io.systole.tools.Command;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.ChangeOutput;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.UsageBuilder;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 

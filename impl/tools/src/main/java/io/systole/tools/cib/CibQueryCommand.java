@@ -2,8 +2,8 @@ package io.systole.tools.cib;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.tools.Context;
-import io.systole.tools.ReadingCommand;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ReadingCommand;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import org.apache.commons.cli.CommandLine;

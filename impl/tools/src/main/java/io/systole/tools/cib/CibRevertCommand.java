@@ -5,11 +5,11 @@ import io.systole.admin.actions.Revert;
 import io.systole.admin.catalog.ClusterEdits;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
-import io.systole.tools.ActionSyntax;
-import io.systole.tools.ChangeOutput;
-import io.systole.tools.ChangingCommand;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.Context;
+import io.systole.tools.command.ActionSyntax;
+import io.systole.tools.command.ChangeOutput;
+import io.systole.tools.command.ChangingCommand;
+import io.systole.tools.command.Command.Usage;
+import io.systole.tools.command.Context;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole cib revert}: goes back to an earlier configuration. */

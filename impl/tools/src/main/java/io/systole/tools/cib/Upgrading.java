@@ -7,7 +7,7 @@ import io.systole.cib.upgrade.CibUpgrade;
 import io.systole.cib.upgrade.UpgradeRefused;
 import io.systole.cib.upgrade.Upgraded;
 import io.systole.posix.PrivateFiles;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Path;

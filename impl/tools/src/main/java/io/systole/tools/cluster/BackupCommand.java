@@ -1,6 +1,6 @@
 package io.systole.tools.cluster;
 
-import static io.systole.tools.LongOptions.flag;
+import static io.systole.tools.command.LongOptions.flag;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
@@ -10,13 +10,13 @@ import io.systole.setup.backup.SavedStore;
 import io.systole.setup.backup.StoreBackup;
 import io.systole.setup.nodes.NodeFiles;
 import io.systole.setup.nodes.NodeMachine;
-import io.systole.tools.Command;
-import io.systole.tools.Command.Example;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.LongOptions;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Command.Example;
+import io.systole.tools.command.Command.Usage;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.LongOptions;
+import io.systole.tools.command.Terminal;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.systole.tools.cluster;
 
-import static io.systole.tools.LongOptions.flag;
+import static io.systole.tools.command.LongOptions.flag;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
@@ -8,10 +8,10 @@ import io.systole.setup.nodes.NodeAddition;
 import io.systole.setup.nodes.NodeMachine;
 import io.systole.setup.nodes.Procedure;
 import io.systole.setup.nodes.Setup;
-import io.systole.tools.ChangeOutput;
-import io.systole.tools.Command;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
+import io.systole.tools.command.ChangeOutput;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 

@@ -1,15 +1,15 @@
 package io.systole.tools.cluster;
 
-import static io.systole.tools.LongOptions.flag;
+import static io.systole.tools.command.LongOptions.flag;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.setup.nodes.NodeMachine;
 import io.systole.setup.nodes.NodeRemoval;
-import io.systole.tools.ChangeOutput;
-import io.systole.tools.Command;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
+import io.systole.tools.command.ChangeOutput;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 

@@ -3,10 +3,10 @@ package io.systole.tools.cluster;
 import io.systole.admin.AdminException;
 import io.systole.admin.nodes.Drain;
 import io.systole.setup.nodes.Procedure;
-import io.systole.tools.ChangeOutput;
-import io.systole.tools.Context;
-import io.systole.tools.LongOptions;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.ChangeOutput;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.LongOptions;
+import io.systole.tools.command.Terminal;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 

@@ -1,7 +1,7 @@
 package io.systole.tools.cluster;
 
-import static io.systole.tools.LongOptions.flag;
-import static io.systole.tools.LongOptions.value;
+import static io.systole.tools.command.LongOptions.flag;
+import static io.systole.tools.command.LongOptions.value;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
@@ -12,10 +12,10 @@ import io.systole.node.disk.NewCib;
 import io.systole.setup.nodes.NodeSetup;
 import io.systole.setup.nodes.Procedure;
 import io.systole.setup.nodes.Setup;
-import io.systole.tools.Command;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

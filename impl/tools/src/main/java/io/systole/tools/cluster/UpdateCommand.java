@@ -5,11 +5,11 @@ import io.systole.admin.AdminException;
 import io.systole.scheduler.state.Node;
 import io.systole.setup.nodes.NodePackage;
 import io.systole.setup.nodes.RollingUpdate;
-import io.systole.tools.ChangeOutput;
-import io.systole.tools.Command;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.LongOptions;
+import io.systole.tools.command.ChangeOutput;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.LongOptions;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 

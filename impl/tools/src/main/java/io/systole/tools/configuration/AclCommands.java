@@ -6,10 +6,10 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.catalog.AccessActions;
 import io.systole.admin.listing.AclList;
-import io.systole.tools.Command;
-import io.systole.tools.DescribedEdit;
-import io.systole.tools.ListCommand;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.DescribedEdit;
+import io.systole.tools.command.ListCommand;
+import io.systole.tools.command.UsageBuilder;
 import java.util.List;
 
 /** {@code systole acl ...}. */

@@ -8,22 +8,27 @@ import io.systole.admin.change.Unchecked;
 import io.systole.admin.file.Apply;
 import io.systole.admin.file.WantedConfiguration;
 import io.systole.cib.values.Values;
-import io.systole.tools.ChangeOutput;
-import io.systole.tools.Command;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.Confirmation;
-import io.systole.tools.Context;
-import io.systole.tools.EditCommand;
-import io.systole.tools.ExitCode;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.ChangeOutput;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Command.Usage;
+import io.systole.tools.command.Confirmation;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.UsageBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
-/** {@code systole apply}: makes a file the configuration. */
-public final class ApplyCommand implements Command {
+/**
+ * {@code systole apply}: makes a file the configuration.
+ *
+ * @param parser reads the commands in the file
+ */
+public record ApplyCommand(Function<Context, WantedConfiguration.Parser> parser)
+    implements Command {
 
   private static final String REVERT = "revert-unless-healthy";
   private static final Duration MAX_REVERT = Duration.ofDays(7);
@@ -69,8 +74,8 @@ public final class ApplyCommand implements Command {
     Apply apply =
         new Apply(
             line.hasOption("add")
-                ? WantedConfiguration.readAddition(file, EditCommand.parser(context))
-                : WantedConfiguration.read(file, EditCommand.parser(context)),
+                ? WantedConfiguration.readAddition(file, parser.apply(context))
+                : WantedConfiguration.read(file, parser.apply(context)),
             revertAfter(line),
             line.hasOption("force") || line.hasOption("check"));
     // The agents are asked once, for the preview.

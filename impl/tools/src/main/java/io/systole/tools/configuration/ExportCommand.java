@@ -3,10 +3,10 @@ package io.systole.tools.configuration;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.file.Export;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.Context;
-import io.systole.tools.ReadingCommand;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.Command.Usage;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.UsageBuilder;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole export}. */

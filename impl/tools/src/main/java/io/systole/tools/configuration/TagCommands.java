@@ -3,10 +3,10 @@ package io.systole.tools.configuration;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.catalog.SiteActions;
 import io.systole.admin.listing.TagList;
-import io.systole.tools.Command;
-import io.systole.tools.DescribedEdit;
-import io.systole.tools.ListCommand;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.DescribedEdit;
+import io.systole.tools.command.ListCommand;
+import io.systole.tools.command.UsageBuilder;
 import java.util.List;
 
 /** {@code systole tag ...}. */

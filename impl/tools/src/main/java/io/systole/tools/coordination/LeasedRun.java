@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.Image;
 import io.systole.client.Lease;
 import io.systole.ipc.IpcException;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -5,11 +5,11 @@ import io.systole.admin.AdminException;
 import io.systole.client.Coordinator;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.PlainText;
-import io.systole.tools.Command.Example;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.LongOptions;
+import io.systole.tools.command.Command.Example;
+import io.systole.tools.command.Command.Usage;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.LongOptions;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 

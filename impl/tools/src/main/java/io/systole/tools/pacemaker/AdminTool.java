@@ -11,8 +11,8 @@ import io.systole.admin.cib.CibFragments;
 import io.systole.admin.status.WaitForIdle;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.NodeKind;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.LocalDateTime;
@@ -25,7 +25,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /** {@code crmadmin}: asks the controller. */
-final class AdminTool implements PacemakerCommand {
+public final class AdminTool implements PacemakerCommand {
 
   private static final ImmutableSet<String> KINDS =
       ImmutableSet.of("all", "cluster", "guest", "remote");

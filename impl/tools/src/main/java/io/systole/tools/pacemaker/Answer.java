@@ -2,10 +2,10 @@ package io.systole.tools.pacemaker;
 
 import io.systole.admin.AdminException;
 import io.systole.scheduler.display.Bullets;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.OutputFormat;
-import io.systole.tools.ToolException;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.OutputFormat;
+import io.systole.tools.command.ToolException;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.ArrayList;

@@ -4,14 +4,14 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Version;
 import io.systole.cib.Cib;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /** {@code pacemakerd}: what front ends and agents ask Pacemaker's daemons. It starts nothing. */
-final class DaemonTool implements PacemakerCommand {
+public final class DaemonTool implements PacemakerCommand {
 
   private static final ImmutableList<String> FEATURES =
       ImmutableList.of("cibsecrets", "corosync-ge-2", "lha", "lsb", "remote", "service", "systemd");
@@ -56,7 +56,7 @@ final class DaemonTool implements PacemakerCommand {
   }
 
   /** The answer to {@code --version} for a program. */
-  static Element version() {
+  public static Element version() {
     return Element.builder("version")
         .attributes("program", "Pacemaker", "version", Version.PACEMAKER)
         .attributes("author", "Systole", "build", Version.build())

@@ -4,16 +4,16 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ResultCode;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.ResultCode;
 import io.systole.xml.Element;
 import java.util.Locale;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /** {@code crm_error}: what a number means with which a command or a function has ended. */
-final class ErrorTool implements PacemakerCommand {
+public final class ErrorTool implements PacemakerCommand {
 
   @Override
   public String name() {

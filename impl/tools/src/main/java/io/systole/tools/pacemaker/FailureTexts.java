@@ -1,8 +1,8 @@
 package io.systole.tools.pacemaker;
 
 import io.systole.admin.AdminException;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.ToolException;
 
 /** Pacemaker's words for what the CIB refuses. Scripts look for them. */
 public final class FailureTexts {

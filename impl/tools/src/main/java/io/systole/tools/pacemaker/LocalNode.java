@@ -4,7 +4,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.cib.CibFragments;
 import io.systole.kernel.NodeName;
-import io.systole.tools.Context;
+import io.systole.tools.command.Context;
 import io.systole.xml.Element;
 
 /** Which node a command means that names none. */

@@ -5,8 +5,8 @@ import io.systole.admin.access.CibAccess;
 import io.systole.kernel.NodeName;
 import io.systole.setup.nodes.NodeReferences;
 import io.systole.setup.nodes.NodeRemoval;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /** {@code crm_node}: this node and the cluster's membership. */
-final class NodeTool implements PacemakerCommand {
+public final class NodeTool implements PacemakerCommand {
 
   @Override
   public String name() {

@@ -9,7 +9,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
 /** An option that stands for other options, or for none. Commands see only these. */
-final class OptionAlias extends Option {
+public final class OptionAlias extends Option {
 
   private static final long serialVersionUID = 1;
 
@@ -32,7 +32,7 @@ final class OptionAlias extends Option {
   }
 
   /** The words of a command line with each alias replaced; empty if it has no alias. */
-  static Optional<List<String>> resolved(CommandLine line) {
+  public static Optional<List<String>> resolved(CommandLine line) {
     if (Arrays.stream(line.getOptions()).noneMatch(OptionAlias.class::isInstance)) {
       return Optional.empty();
     }

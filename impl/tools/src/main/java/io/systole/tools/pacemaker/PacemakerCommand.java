@@ -1,8 +1,8 @@
 package io.systole.tools.pacemaker;
 
 import io.systole.admin.AdminException;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.cib.resources.PosixPattern;
 import io.systole.cib.values.Values;
-import io.systole.tools.OutputFormat;
+import io.systole.tools.command.OutputFormat;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.systole.tools.pacemaker;
 
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Terminal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;

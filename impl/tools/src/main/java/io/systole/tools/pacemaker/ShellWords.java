@@ -3,12 +3,12 @@ package io.systole.tools.pacemaker;
 import java.util.List;
 
 /** A command line written as a shell reads it. */
-final class ShellWords {
+public final class ShellWords {
 
   private ShellWords() {}
 
   /** The command and its words, those in quotes that a shell would not read as one word. */
-  static String line(String command, List<String> words) {
+  public static String line(String command, List<String> words) {
     StringBuilder line = new StringBuilder(command);
     for (String word : words) {
       line.append(' ').append(isOneWord(word) ? word : quoted(word));

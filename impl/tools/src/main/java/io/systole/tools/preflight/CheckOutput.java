@@ -6,7 +6,7 @@ import io.systole.admin.checks.Check;
 import io.systole.admin.checks.CheckResults;
 import io.systole.admin.checks.CheckResults.Finding;
 import io.systole.admin.checks.CheckResults.Scope;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,10 +3,10 @@ package io.systole.tools.remote;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.node.access.RemoteAccounts;
-import io.systole.tools.Command;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.SecretInput;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.SecretInput;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 

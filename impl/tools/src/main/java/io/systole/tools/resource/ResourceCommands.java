@@ -9,12 +9,12 @@ import io.systole.admin.actions.SwitchoverRoute;
 import io.systole.admin.catalog.ActionDescription;
 import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.change.Action;
-import io.systole.tools.ActionSyntax;
-import io.systole.tools.ChangingCommand;
-import io.systole.tools.Command;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.Context;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.ActionSyntax;
+import io.systole.tools.command.ChangingCommand;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Command.Usage;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.UsageBuilder;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 

@@ -13,15 +13,15 @@ import io.systole.admin.edits.RenameResource;
 import io.systole.admin.edits.Unclone;
 import io.systole.admin.edits.Ungroup;
 import io.systole.cib.CibVersion;
-import io.systole.tools.ActionSyntax;
-import io.systole.tools.ChangeOutput;
-import io.systole.tools.Command;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.Context;
-import io.systole.tools.DescribedEdit;
-import io.systole.tools.EditCommand;
-import io.systole.tools.SimpleEdit;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.ActionSyntax;
+import io.systole.tools.command.ChangeOutput;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Command.Usage;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.DescribedEdit;
+import io.systole.tools.command.EditCommand;
+import io.systole.tools.command.SimpleEdit;
+import io.systole.tools.command.UsageBuilder;
 import org.apache.commons.cli.CommandLine;
 
 /** The commands that change the definition of resources. */

@@ -1,6 +1,6 @@
 package io.systole.tools.rules;
 
-import static io.systole.tools.LongOptions.value;
+import static io.systole.tools.command.LongOptions.value;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
@@ -8,11 +8,11 @@ import io.systole.admin.rules.RuleCheck;
 import io.systole.admin.rules.RuleResults;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Values;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.OutputFormat;
-import io.systole.tools.ReadingCommand;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.OutputFormat;
+import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Terminal;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.systole.tools.simulate;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.SavedCib;
 import io.systole.scheduler.Origin;
-import io.systole.tools.Context;
+import io.systole.tools.command.Context;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
 

@@ -2,11 +2,11 @@ package io.systole.tools.simulate;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.Version;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ProcessExit;
-import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.ProcessExit;
+import io.systole.tools.command.Terminal;
+import io.systole.tools.command.ToolException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.NodeList;
-import io.systole.tools.Context;
-import io.systole.tools.ReadingCommand;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ReadingCommand;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 

@@ -2,7 +2,7 @@ package io.systole.tools.status;
 
 import io.systole.admin.problems.Problem;
 import io.systole.kernel.PlainText;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -9,7 +9,7 @@ import io.systole.admin.status.ResourceGraph;
 import io.systole.cib.values.Score;
 import io.systole.kernel.PlainText;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import io.systole.tools.store.StoreText;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -12,7 +12,7 @@ import io.systole.cib.SecretRule;
 import io.systole.cib.Shown;
 import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.systole.admin.status.ClusterStatus.Node;
 import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.admin.status.ClusterStatus.Role;
 import io.systole.admin.status.FenceDeviceTest;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

@@ -3,11 +3,11 @@ package io.systole.tools.store;
 import io.systole.admin.AdminException;
 import io.systole.setup.backup.BackupArchive;
 import io.systole.setup.backup.SavedStore;
-import io.systole.tools.Command;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Command.Usage;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.UsageBuilder;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
 

@@ -2,11 +2,11 @@ package io.systole.tools.store;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.store.StoreReport;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ReadingCommand;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.Command.Usage;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.UsageBuilder;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole store status}. */

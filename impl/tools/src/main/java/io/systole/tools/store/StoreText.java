@@ -5,7 +5,7 @@ import io.systole.admin.store.Sizes;
 import io.systole.admin.store.StoreStatus;
 import io.systole.admin.store.StoreUsage;
 import io.systole.kernel.PlainText;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.systole.tools.trace;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.tools.Command;
+import io.systole.tools.command.Command;
 
 /** The commands about traces. */
 public final class TraceCommands {

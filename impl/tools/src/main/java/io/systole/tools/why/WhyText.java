@@ -5,7 +5,7 @@ import io.systole.admin.status.ClusterStatus.Failure;
 import io.systole.admin.why.Reasons;
 import io.systole.admin.why.ScoreTable;
 import io.systole.cib.values.Score;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import io.systole.tools.status.ProblemText;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;

@@ -7,7 +7,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;
 import io.systole.setup.nodes.NodePackage;
-import io.systole.tools.ExitCode;
+import io.systole.tools.command.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.Sets;
 import io.systole.testing.seeds.Seeds;
-import io.systole.tools.ExitCode;
 import io.systole.tools.FileCommands;
+import io.systole.tools.command.ExitCode;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Files;

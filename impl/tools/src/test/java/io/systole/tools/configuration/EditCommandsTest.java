@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
-import io.systole.tools.ExitCode;
 import io.systole.tools.FileCommands;
 import io.systole.tools.Invocation;
+import io.systole.tools.command.ExitCode;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Files;

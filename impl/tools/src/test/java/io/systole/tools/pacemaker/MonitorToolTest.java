@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.schema.MessageGrammars;
-import io.systole.tools.ExitCode;
-import io.systole.tools.Terminal;
+import io.systole.tools.PacemakerCommands;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Terminal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlLimits;

@@ -3,8 +3,9 @@ package io.systole.tools.pacemaker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.tools.ExitCode;
-import io.systole.tools.Terminal;
+import io.systole.tools.PacemakerCommands;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import io.systole.cib.schema.MessageGrammars;
-import io.systole.tools.Terminal;
+import io.systole.tools.PacemakerCommands;
+import io.systole.tools.command.Terminal;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.io.ByteArrayOutputStream;

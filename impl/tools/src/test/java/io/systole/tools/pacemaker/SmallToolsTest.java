@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.schema.MessageGrammars;
-import io.systole.tools.Terminal;
+import io.systole.tools.PacemakerCommands;
+import io.systole.tools.command.Terminal;
 import io.systole.xml.Xml;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.testing.LoneNode;
-import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
+import io.systole.tools.command.ExitCode;
 import io.systole.xml.Xml;
 import java.nio.file.Files;
 import java.nio.file.Path;

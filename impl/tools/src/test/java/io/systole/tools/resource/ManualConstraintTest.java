@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.cib.CibFragments;
 import io.systole.testing.LoneNode;
-import io.systole.tools.ExitCode;
 import io.systole.tools.FileCommands;
 import io.systole.tools.Invocation;
+import io.systole.tools.command.ExitCode;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Path;

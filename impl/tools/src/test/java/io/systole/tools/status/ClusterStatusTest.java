@@ -9,7 +9,7 @@ import io.systole.admin.status.ClusterStatus.Condition;
 import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.admin.status.ClusterStatus.Role;
 import io.systole.admin.status.FenceDeviceTest;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;

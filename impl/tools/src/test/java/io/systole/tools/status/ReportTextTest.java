@@ -7,7 +7,7 @@ import io.systole.admin.problems.StatusReport;
 import io.systole.admin.status.DaemonStatus;
 import io.systole.admin.status.DaemonStatus.AlertResult;
 import io.systole.admin.status.FailingFencing;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.PrintStream;

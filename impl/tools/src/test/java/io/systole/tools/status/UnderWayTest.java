@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.schema.MessageGrammars;
-import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
-import io.systole.tools.Terminal;
-import io.systole.tools.pacemaker.PacemakerCommands;
+import io.systole.tools.PacemakerCommands;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Terminal;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.io.ByteArrayOutputStream;

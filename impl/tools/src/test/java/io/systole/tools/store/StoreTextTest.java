@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.store.StoreStatus;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.io.OutputStream;

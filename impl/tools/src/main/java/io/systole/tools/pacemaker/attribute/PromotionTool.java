@@ -2,8 +2,8 @@ package io.systole.tools.pacemaker.attribute;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
 import org.apache.commons.cli.CommandLine;

@@ -11,7 +11,7 @@ import io.systole.cib.acl.CibUser;
 import io.systole.cib.xpath.CibXPath;
 import io.systole.ipc.IpcException;
 import io.systole.node.access.SystemGroups;
-import io.systole.tools.Context;
+import io.systole.tools.command.Context;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 

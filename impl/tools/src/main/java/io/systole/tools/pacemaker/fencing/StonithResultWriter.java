@@ -1,7 +1,7 @@
 package io.systole.tools.pacemaker.fencing;
 
-import io.systole.tools.ExitCode;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Terminal;
 import io.systole.tools.pacemaker.PacemakerResults;
 import io.systole.xml.Element;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.systole.tools.pacemaker.fencing;
 
 import io.systole.admin.AdminException;
 import io.systole.kernel.NodeName;
-import io.systole.tools.Context;
+import io.systole.tools.command.Context;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.systole.tools.pacemaker.secret;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.secrets.StoredSecret;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.SecretInput;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.SecretInput;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.systole.admin.attributes.Tickets;
 import io.systole.cib.rules.Moment;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.display.Bullets;
-import io.systole.tools.ExitCode;
+import io.systole.tools.command.ExitCode;
 import io.systole.tools.pacemaker.Answer;
 import io.systole.tools.pacemaker.rule.DateText;
 import io.systole.xml.Element;

@@ -3,8 +3,8 @@ package io.systole.tools.pacemaker.cib;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.tools.Terminal;
-import io.systole.tools.pacemaker.PacemakerCommands;
+import io.systole.tools.PacemakerCommands;
+import io.systole.tools.command.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -3,8 +3,8 @@ package io.systole.tools.pacemaker.monitor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.tools.Context;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.Terminal;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.systole.tools;
+package io.systole.tools.command;
 
 import com.google.common.base.Enums;
 import io.systole.admin.AdminException;

@@ -1,4 +1,4 @@
-package io.systole.tools;
+package io.systole.tools.command;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;

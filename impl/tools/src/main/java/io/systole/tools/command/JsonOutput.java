@@ -1,4 +1,4 @@
-package io.systole.tools;
+package io.systole.tools.command;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.json.RecordJson;
@@ -12,24 +12,24 @@ public final class JsonOutput {
   static final String FORMAT = "json";
 
   /** It rises only if a member is removed or changes its meaning. */
-  static final int VERSION = 1;
+  public static final int VERSION = 1;
 
   private JsonOutput() {}
 
   /** The document of a command that has a result. */
-  record Success(int version, String command, int exitStatus, Record result) {}
+  public record Success(int version, String command, int exitStatus, Record result) {}
 
   /** The document of a command that has failed. */
   record Failure(int version, String command, int exitStatus, Problem error) {}
 
-  record Problem(AdminException.Kind kind, String problem, String remedy) {}
+  public record Problem(AdminException.Kind kind, String problem, String remedy) {}
 
   public static boolean isAsked(CommandLine line) {
     return FORMAT.equals(line.getOptionValue(OutputFormat.OPTION));
   }
 
   /** The same for words that may not parse. */
-  static boolean isAsked(List<String> args) {
+  public static boolean isAsked(List<String> args) {
     String option = "--" + OutputFormat.OPTION;
     return args.contains(option + "=" + FORMAT)
         || Collections.indexOfSubList(args, List.of(option, FORMAT)) >= 0;
@@ -44,7 +44,7 @@ public final class JsonOutput {
     terminal.document(RecordJson.of(new Success(VERSION, command, code.status(), result)) + "\n");
   }
 
-  static void print(Terminal terminal, String command, AdminException failure) {
+  public static void print(Terminal terminal, String command, AdminException failure) {
     Problem problem = new Problem(failure.kind(), failure.getMessage(), failure.remedy());
     int status = ExitCode.of(failure).status();
     terminal.document(RecordJson.of(new Failure(VERSION, command, status, problem)) + "\n");

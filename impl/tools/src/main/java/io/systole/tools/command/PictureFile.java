@@ -1,4 +1,4 @@
-package io.systole.tools;
+package io.systole.tools.command;
 
 import io.systole.admin.AdminException;
 import io.systole.xml.Element;

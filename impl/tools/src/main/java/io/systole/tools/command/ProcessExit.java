@@ -1,4 +1,4 @@
-package io.systole.tools;
+package io.systole.tools.command;
 
 import java.io.IOException;
 import java.nio.file.Files;

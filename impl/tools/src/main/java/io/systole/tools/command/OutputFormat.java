@@ -1,4 +1,4 @@
-package io.systole.tools;
+package io.systole.tools.command;
 
 import io.systole.admin.AdminException;
 import io.systole.xml.Element;
@@ -31,7 +31,7 @@ public enum OutputFormat {
   }
 
   /** The option with the formats of one command. */
-  static Option option(ReadingCommand<?> command) {
+  public static Option option(ReadingCommand<?> command) {
     List<String> formats = new ArrayList<>(command.formats());
     formats.set(0, formats.getFirst() + " (the default)");
     return LongOptions.value(

@@ -1,4 +1,4 @@
-package io.systole.tools;
+package io.systole.tools.command;
 
 import io.systole.kernel.PlainText;
 import java.io.PrintStream;

@@ -1,4 +1,4 @@
-package io.systole.tools;
+package io.systole.tools.command;
 
 /** A command that has another result with {@code --at TIME}. */
 public interface LooksBack {

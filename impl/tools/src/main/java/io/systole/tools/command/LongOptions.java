@@ -1,4 +1,4 @@
-package io.systole.tools;
+package io.systole.tools.command;
 
 import java.util.List;
 import org.apache.commons.cli.CommandLine;

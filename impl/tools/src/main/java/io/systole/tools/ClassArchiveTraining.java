@@ -1,11 +1,10 @@
-package io.systole.tools.pacemaker;
+package io.systole.tools;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.Caller;
 import io.systole.cluster.corosync.CorosyncConf;
-import io.systole.tools.ExitCode;
-import io.systole.tools.Systole;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Terminal;
 import io.systole.tools.simulate.CrmSimulate;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,10 +1,10 @@
-package io.systole.tools;
+package io.systole.tools.command;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.Pairs;
-import io.systole.tools.Command.Usage;
+import io.systole.tools.command.Command.Usage;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;

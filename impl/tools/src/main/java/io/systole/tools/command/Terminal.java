@@ -1,8 +1,8 @@
-package io.systole.tools;
+package io.systole.tools.command;
 
 import com.google.common.base.Splitter;
 import io.systole.kernel.PlainText;
-import io.systole.tools.TextStream.Style;
+import io.systole.tools.command.TextStream.Style;
 import java.io.Console;
 import java.io.PrintStream;
 import java.util.stream.Collectors;

@@ -1,8 +1,8 @@
-package io.systole.tools;
+package io.systole.tools.command;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.tools.Command.Example;
-import io.systole.tools.Command.Usage;
+import io.systole.tools.command.Command.Example;
+import io.systole.tools.command.Command.Usage;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 

@@ -1,12 +1,12 @@
-package io.systole.tools.pacemaker;
+package io.systole.tools;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.access.CibAccess;
 import io.systole.daemons.commands.HostedCommands;
-import io.systole.tools.ExitCode;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Terminal;
 import java.io.PrintStream;
 import java.util.OptionalInt;
 import org.apache.commons.cli.CommandLine;

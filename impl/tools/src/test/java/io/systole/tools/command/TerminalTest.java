@@ -1,4 +1,4 @@
-package io.systole.tools;
+package io.systole.tools.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

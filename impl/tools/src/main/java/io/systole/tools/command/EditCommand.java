@@ -1,0 +1,23 @@
+package io.systole.tools.command;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.change.Action;
+import io.systole.admin.edits.ConfigurationEdit;
+import io.systole.cib.CibVersion;
+import org.apache.commons.cli.CommandLine;
+
+/** A command whose action is an edit of the configuration. It may stand in a file for apply. */
+public interface EditCommand extends ChangingCommand<CibVersion> {
+
+  ConfigurationEdit edit(Context context, CommandLine line) throws AdminException;
+
+  @Override
+  default Action<CibVersion> action(Context context, CommandLine line) throws AdminException {
+    return edit(context, line);
+  }
+
+  @Override
+  default void print(Context context, CommandLine line, CibVersion version) throws AdminException {
+    context.terminal().line("version " + version);
+  }
+}
