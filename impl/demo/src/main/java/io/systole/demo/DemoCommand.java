@@ -11,6 +11,7 @@ import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole demo}: three nodes on this machine, a power loss, and the recovery. */
 public final class DemoCommand implements Command {
@@ -33,39 +32,22 @@ public final class DemoCommand implements Command {
   @Override
   public Usage usage() {
     return new Usage(
-        "demo",
-        "",
-        "Start three nodes on this machine, break one, and watch the recovery",
-        "The nodes are processes of this machine with real agents and a fence device each. While a"
-            + " client asks the service, the node that runs it loses its power. Without --once the"
-            + " cluster stays until Ctrl-C. Nothing is left behind.",
-        ImmutableList.of(
-            new Example("systole demo", "shows a failover and keeps the cluster until Ctrl-C"),
-            new Example(
-                "systole demo --once", "shows a failover, checks it, and ends with status 0 or 1"),
-            new Example(
-                "systole demo --dir /tmp/d",
-                "works there; try other commands with --config /tmp/d/node1/systole.xml")),
-        new Options()
-            .addOption(
-                Option.builder()
-                    .longOpt("once")
-                    .desc("End after one failover, with status 0 only if all went as it must.")
-                    .get())
-            .addOption(
-                Option.builder()
-                    .longOpt("dir")
-                    .hasArg()
-                    .argName("FOLDER")
-                    .desc("The work folder; it must not exist, and is removed in the end.")
-                    .get())
-            .addOption(
-                Option.builder()
-                    .longOpt("keep-logs")
-                    .hasArg()
-                    .argName("FOLDER")
-                    .desc("Copy the logs of all nodes there before the work folder is removed.")
-                    .get()));
+            "demo", "", "Start three nodes on this machine, break one, and watch the recovery")
+        .description(
+            "The nodes are processes of this machine with real agents and a fence device each. While a"
+                + " client asks the service, the node that runs it loses its power. Without --once the"
+                + " cluster stays until Ctrl-C. Nothing is left behind.")
+        .example("", "shows a failover and keeps the cluster until Ctrl-C")
+        .example("--once", "shows a failover, checks it, and ends with status 0 or 1")
+        .example(
+            "--dir /tmp/d",
+            "works there; try other commands with --config /tmp/d/node1/systole.xml")
+        .flag("once", "End after one failover, with status 0 only if all went as it must.")
+        .value("dir", "FOLDER", "The work folder; it must not exist, and is removed in the end.")
+        .value(
+            "keep-logs",
+            "FOLDER",
+            "Copy the logs of all nodes there before the work folder is removed.");
   }
 
   @Override

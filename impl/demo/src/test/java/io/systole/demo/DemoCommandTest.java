@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import io.systole.tools.command.Command;
+import io.systole.tools.command.Usage;
 import java.util.ServiceLoader;
 import org.apache.commons.cli.Option;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ final class DemoCommandTest {
         command.usage().options().getOptions().stream()
             .map(Option::getLongOpt)
             .collect(ImmutableSet.toImmutableSet()));
-    for (Command.Example example : command.usage().examples()) {
+    for (Usage.Example example : command.usage().examples()) {
       assertTrue(example.line().startsWith("systole demo"), example.line());
     }
   }

@@ -14,6 +14,7 @@ import io.systole.tools.cib.CibLogCommand;
 import io.systole.tools.cib.CibQueryCommand;
 import io.systole.tools.cib.CibShowCommand;
 import io.systole.tools.cib.UpgradeCommand;
+import io.systole.tools.cluster.ClusterCommands;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.EditCommand;
@@ -43,11 +44,9 @@ import io.systole.tools.resource.ResourceCommands;
 import io.systole.tools.resource.ResourceEditCommands;
 import io.systole.tools.rules.RuleCommand;
 import io.systole.tools.simulate.SimulateCommand;
-import io.systole.tools.status.FenceHistoryCommand;
-import io.systole.tools.status.NodeListCommand;
-import io.systole.tools.status.ResourceListCommand;
 import io.systole.tools.status.ResourceShowCommand;
 import io.systole.tools.status.StatusCommand;
+import io.systole.tools.status.StatusLists;
 import io.systole.tools.status.UnitStatusCommand;
 import io.systole.tools.store.StoreAcceptCommand;
 import io.systole.tools.store.StoreRestoreCommand;
@@ -92,10 +91,10 @@ final class CommandTable {
   static CommandTable all() {
     return of(
         ImmutableList.<Command>builder()
-            .addAll(io.systole.tools.cluster.ClusterCommands.all())
+            .addAll(ClusterCommands.all())
             .add(new StatusCommand())
-            .add(new NodeListCommand(), new ResourceListCommand(), new ResourceShowCommand())
-            .add(new FenceHistoryCommand(), new UnitStatusCommand())
+            .addAll(StatusLists.all())
+            .add(new ResourceShowCommand(), new UnitStatusCommand())
             .add(new CibQueryCommand(), new CibLogCommand(), new CibShowCommand())
             .addAll(NodeCommands.all())
             .addAll(CibCommands.all())

@@ -4,6 +4,7 @@ import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ListMultimap;
 import io.systole.tools.command.Command;
+import io.systole.tools.command.Usage;
 import java.util.Collection;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -53,7 +54,7 @@ final class Help {
   }
 
   static String of(Command command) {
-    Command.Usage usage = command.usage();
+    Usage usage = command.usage();
     StringBuilder out = new StringBuilder();
     out.append("usage: systole ").append(usage.words());
     if (!usage.arguments().isEmpty()) {
@@ -70,7 +71,7 @@ final class Help {
     }
     if (!usage.examples().isEmpty()) {
       out.append("\nexamples:\n");
-      for (Command.Example example : usage.examples()) {
+      for (Usage.Example example : usage.examples()) {
         out.append("  ").append(example.line()).append("\n      ").append(example.effect());
         out.append('\n');
       }
@@ -91,7 +92,7 @@ final class Help {
 
   private static void listing(Collection<Command> commands, StringBuilder out) {
     for (Command command : commands) {
-      Command.Usage usage = command.usage();
+      Usage usage = command.usage();
       ShortForm form = SHORT_FORMS.get(usage.words());
       if (form != null) {
         entry(usage.words() + " " + form.arguments(), form.summary(), out);

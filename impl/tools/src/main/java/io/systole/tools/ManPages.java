@@ -7,6 +7,7 @@ import io.systole.cib.options.OptionScope;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.simulate.SimulateCommand;
 import java.io.IOException;
@@ -68,7 +69,7 @@ public final class ManPages {
           administrators.resolve(command.name() + ".8"),
           page(command.name(), command.summary(), command.options()));
     }
-    Command.Usage simulate = new SimulateCommand().usage();
+    Usage simulate = new SimulateCommand().usage();
     Files.writeString(
         administrators.resolve("crm_simulate.8"),
         page("crm_simulate", simulate.summary(), simulate.options()));
@@ -85,7 +86,7 @@ public final class ManPages {
         .forEach((topic, commands) -> {
           out.append(".SS ").append(text(topic.title())).append('\n');
           for (Command command : commands) {
-            Command.Usage usage = command.usage();
+            Usage usage = command.usage();
             out.append(".TP\n.B ").append(text(usage.words())).append('\n');
             out.append(text(usage.summary())).append(". See\n.BR ");
             out.append(text(pageName(command))).append(" (1).\n");
@@ -126,7 +127,7 @@ public final class ManPages {
   }
 
   private static String page(String name, Command command, CommandTable table) {
-    Command.Usage usage = command.usage();
+    Usage usage = command.usage();
     StringBuilder out = head(name, 1, usage.summary());
     out.append(".B systole ").append(text(usage.words())).append('\n');
     out.append(text(usage.arguments() + " [OPTION...]")).append('\n');
@@ -135,7 +136,7 @@ public final class ManPages {
     }
     options(Systole.optionsOf(command), out);
     out.append(".SH EXAMPLES\n");
-    for (Command.Example example : usage.examples()) {
+    for (Usage.Example example : usage.examples()) {
       out.append(".TP\n.B ").append(text(example.line())).append('\n');
       out.append(text(example.effect())).append('\n');
     }

@@ -8,6 +8,7 @@ import io.systole.admin.Version;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.ChangingCommand;
 import io.systole.tools.command.Command;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.JsonOutput;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.DefaultParser;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 import org.apache.commons.cli.ParseException;
 import org.apache.commons.cli.UnrecognizedOptionException;
@@ -175,7 +175,7 @@ public final class Systole {
           .forEach(all::addOption);
     }
     Context.OPTIONS.getOptions().forEach(all::addOption);
-    all.addOption(Option.builder("h").longOpt("help").desc("Show this help.").get());
+    all.addOption(CommandOptions.flag('h', "help", "Show this help."));
     return all;
   }
 

@@ -9,9 +9,9 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 import org.junit.jupiter.api.Test;
 
 /** Commands of other modules are known, and cost nothing where they are not needed. */
@@ -21,7 +21,7 @@ final class CommandTableTest {
 
     @Override
     public Usage usage() {
-      return new Usage(words, "", "", "", ImmutableList.of(), new Options());
+      return new Usage(words, "", "");
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +41,7 @@ final class SystoleTest {
       String help = Help.of(command);
       assertTrue(help.contains("examples:"), help);
       assertTrue(help.lines().allMatch(line -> line.length() <= 100), help);
-      for (Command.Example example : command.usage().examples()) {
+      for (Usage.Example example : command.usage().examples()) {
         assertTrue(example.line().contains("systole " + command.usage().words()), example.line());
       }
     }
@@ -53,7 +53,7 @@ final class SystoleTest {
         new Command() {
           @Override
           public Usage usage() {
-            return new Usage("greedy", "", "", "", ImmutableList.of(), new Options());
+            return new Usage("greedy", "", "");
           }
 
           @Override

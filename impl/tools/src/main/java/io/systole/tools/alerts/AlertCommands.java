@@ -8,11 +8,10 @@ import io.systole.admin.edits.DeleteObjects;
 import io.systole.admin.listing.AlertList;
 import io.systole.cib.Shown;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.SimpleEdit;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole alert ...}. */
@@ -23,7 +22,7 @@ public final class AlertCommands {
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
         new SimpleEdit(
-            new UsageBuilder(
+            new Usage(
                     "alert create",
                     "NAME AGENT [PARAMETER=VALUE...]",
                     "Call a program at each event of the cluster")
@@ -37,8 +36,7 @@ public final class AlertCommands {
                     "select",
                     "KIND",
                     "Only nodes, fencing, resources or attributes; may be repeated.")
-                .value("meta", "NAME=VALUE", "Set timeout, timestamp-format or enabled.")
-                .build(),
+                .value("meta", "NAME=VALUE", "Set timeout, timestamp-format or enabled."),
             arguments ->
                 new CreateAlert(
                     arguments.word(0),
@@ -48,9 +46,8 @@ public final class AlertCommands {
                     arguments.values("recipient"),
                     arguments.values("select"))),
         new SimpleEdit(
-            new UsageBuilder("alert delete", "ALERT...", "Remove alerts")
-                .example("mail", "removes the alert mail")
-                .build(),
+            new Usage("alert delete", "ALERT...", "Remove alerts")
+                .example("mail", "removes the alert mail"),
             arguments -> new DeleteObjects(DeleteObjects.Type.ALERT, arguments.from(0))),
         new ListAll(),
         new AlertTestCommand());
@@ -59,9 +56,7 @@ public final class AlertCommands {
   private static final class ListAll implements ReadingCommand<AlertList> {
     @Override
     public Usage usage() {
-      return new UsageBuilder("alert list", "", "List the alerts")
-          .example("", "prints a line per alert")
-          .build();
+      return new Usage("alert list", "", "List the alerts").example("", "prints a line per alert");
     }
 
     @Override

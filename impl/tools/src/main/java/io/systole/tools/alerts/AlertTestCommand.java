@@ -1,32 +1,27 @@
 package io.systole.tools.alerts;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole alert test}: whether the agent of an alert works on this node. */
 public final class AlertTestCommand implements Command {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "alert test",
-        "ALERT",
-        "Call the agent of an alert with a made-up event",
-        "This node calls the agent once for each recipient, even if the alert is disabled, and"
-            + " prints what the agent has written. The event is that this node is a member of the"
-            + " cluster. An alert that does not select nodes gets an event of a kind that it"
-            + " selects. The exit code is 0 if all calls succeeded.",
-        ImmutableList.of(
-            new Example("systole alert test mail", "calls the agent of the alert mail")),
-        new Options());
+    return new Usage("alert test", "ALERT", "Call the agent of an alert with a made-up event")
+        .description(
+            "This node calls the agent once for each recipient, even if the alert is disabled, and"
+                + " prints what the agent has written. The event is that this node is a member of the"
+                + " cluster. An alert that does not select nodes gets an event of a kind that it"
+                + " selects. The exit code is 0 if all calls succeeded.")
+        .example("mail", "calls the agent of the alert mail");
   }
 
   @Override

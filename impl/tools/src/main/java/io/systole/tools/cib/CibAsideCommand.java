@@ -5,7 +5,7 @@ import io.systole.admin.status.SetAside;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole cib aside}: a configuration that has lost against another part's. */
@@ -13,13 +13,12 @@ final class CibAsideCommand implements ReadingCommand<SetAside> {
 
   @Override
   public Usage usage() {
-    return new UsageBuilder("cib aside", "", "Show a configuration that this node has set aside")
+    return new Usage("cib aside", "", "Show a configuration that this node has set aside")
         .description(
             "If two parts of the cluster have both taken changes, one configuration wins when they"
                 + " meet. The nodes of the other part keep theirs in a file. Lines with + are only"
                 + " in that file, and lines with - only in the cluster.")
-        .example("", "prints the difference")
-        .build();
+        .example("", "prints the difference");
   }
 
   @Override

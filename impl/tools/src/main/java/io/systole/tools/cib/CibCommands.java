@@ -11,37 +11,32 @@ import io.systole.cib.CibVersion;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.ChangingCommand;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Example;
-import io.systole.tools.command.Command.Usage;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole cib ...}: changes the configuration as XML. */
 public final class CibCommands {
 
   static final Option SECTION =
-      Option.builder("o")
-          .longOpt("section")
-          .hasArg()
-          .argName("SECTION")
-          .desc(
-              "The part of the CIB: configuration, crm_config, nodes, resources, constraints,"
-                  + " status, ... (without it, the whole).")
-          .get();
+      CommandOptions.value(
+          'o',
+          "section",
+          "SECTION",
+          "The part of the CIB: configuration, crm_config, nodes, resources, constraints,"
+              + " status, ... (without it, the whole).");
 
   private static final Option IF_VERSION =
-      Option.builder()
-          .longOpt("if-version")
-          .hasArg()
-          .argName("VERSION")
-          .desc("Change only if the CIB's version still is this, such as 0.12.3.")
-          .get();
+      CommandOptions.value(
+          "if-version",
+          "VERSION",
+          "Change only if the CIB's version still is this, such as 0.12.3.");
 
   private CibCommands() {}
 
@@ -65,22 +60,18 @@ public final class CibCommands {
   private record Edit(String name, String summary) implements ChangingCommand<CibVersion> {
     @Override
     public Usage usage() {
-      return new Usage(
-          "cib " + name,
-          "FILE",
-          summary,
-          "The document is read from FILE, or from standard input where FILE is -. The command"
-              + " ends when a quorum of the nodes has the change on stable storage. A document"
-              + " that is not well-formed, or that refers to ids that are not there, is refused"
-              + " whole.",
-          ImmutableList.of(
-              new Example(
-                  "systole cib " + name + " --section resources web.xml",
-                  name + "s what web.xml says among the resources"),
-              new Example(
-                  "echo '<rsc_defaults/>' | systole cib " + name + " --dry-run -",
-                  "says what would come of it")),
-          new Options().addOption(SECTION).addOption(IF_VERSION));
+      return new Usage("cib " + name, "FILE", summary)
+          .description(
+              "The document is read from FILE, or from standard input where FILE is -. The command"
+                  + " ends when a quorum of the nodes has the change on stable storage. A document"
+                  + " that is not well-formed, or that refers to ids that are not there, is refused"
+                  + " whole.")
+          .example("--section resources web.xml", name + "s what web.xml says among the resources")
+          .exampleLine(
+              "echo '<rsc_defaults/>' | systole cib " + name + " --dry-run -",
+              "says what would come of it")
+          .option(SECTION)
+          .option(IF_VERSION);
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
@@ -15,12 +15,10 @@ final class CibDismissCommand implements Command {
 
   @Override
   public Usage usage() {
-    return new UsageBuilder(
-            "cib dismiss", "", "Take a configuration that was set aside out of the status")
+    return new Usage("cib dismiss", "", "Take a configuration that was set aside out of the status")
         .description("Prints the same difference as 'systole cib aside', and renames the file.")
         .example("", "dismisses the configuration that it prints")
-        .flag(ChangeOutput.DRY_RUN, "Print the difference, and change nothing.")
-        .build();
+        .flag(ChangeOutput.DRY_RUN, "Print the difference, and change nothing.");
   }
 
   @Override

@@ -1,33 +1,29 @@
 package io.systole.tools.cib;
 
 import com.google.common.base.Strings;
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.OutputFormat;
 import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole cib log}: the authors and times of the last changes. */
 public final class CibLogCommand implements ReadingCommand<ConfigurationLog> {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "cib log",
-        "",
-        "Show who changed the configuration, and when",
-        "The last 50 changes of administrators, and the last 50 of agents and other programs, the"
-            + " newest first. One that came from another node, as when this one joined, has no"
-            + " user and node.",
-        ImmutableList.of(
-            new Example("systole cib log", "lists them"),
-            new Example("systole cib log --output-as=xml", "lists them for a program")),
-        new Options().addOption(OutputFormat.option()));
+    return new Usage("cib log", "", "Show who changed the configuration, and when")
+        .description(
+            "The last 50 changes of administrators, and the last 50 of agents and other programs, the"
+                + " newest first. One that came from another node, as when this one joined, has no"
+                + " user and node.")
+        .example("", "lists them")
+        .example("--output-as=xml", "lists them for a program")
+        .option(OutputFormat.option());
   }
 
   @Override

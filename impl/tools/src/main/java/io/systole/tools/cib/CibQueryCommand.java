@@ -1,13 +1,12 @@
 package io.systole.tools.cib;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole cib query}: the CIB or a section of it. */
 public final class CibQueryCommand implements ReadingCommand<CibQueryCommand.Section> {
@@ -17,15 +16,11 @@ public final class CibQueryCommand implements ReadingCommand<CibQueryCommand.Sec
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "cib query",
-        "",
-        "Print the CIB, or a section of it",
-        "The answer comes from the CIB manager of this node.",
-        ImmutableList.of(
-            new Example("systole cib query", "prints the whole CIB"),
-            new Example("systole cib query --section resources", "prints the resources")),
-        new Options().addOption(CibCommands.SECTION));
+    return new Usage("cib query", "", "Print the CIB, or a section of it")
+        .description("The answer comes from the CIB manager of this node.")
+        .example("", "prints the whole CIB")
+        .example("--section resources", "prints the resources")
+        .option(CibCommands.SECTION);
   }
 
   @Override

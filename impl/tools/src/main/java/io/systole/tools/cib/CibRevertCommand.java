@@ -8,8 +8,8 @@ import io.systole.admin.change.Changes;
 import io.systole.tools.command.ActionSyntax;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.ChangingCommand;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
+import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole cib revert}: goes back to an earlier configuration. */
@@ -23,8 +23,7 @@ final class CibRevertCommand implements ChangingCommand<Revert.Reverted> {
                 + " the status and the values of agents stay.")
         .example("7", "makes entry 7 the configuration again")
         .example("7 --only", "takes back change 7, and keeps the later ones")
-        .example("7 --dry-run", "shows the difference and the plan")
-        .build();
+        .example("7 --dry-run", "shows the difference and the plan");
   }
 
   @Override

@@ -1,31 +1,24 @@
 package io.systole.tools.cib;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.admin.status.ConfigurationLog.Revision;
 import io.systole.tools.command.Context;
-import io.systole.tools.command.LongOptions;
 import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Xml;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole cib show}: one change of the configuration. */
 public final class CibShowCommand implements ReadingCommand<Revision> {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "cib show",
-        "NUMBER",
-        "Show what a change of the configuration was",
-        "Prints the patchset that made the configuration of the one before.",
-        ImmutableList.of(
-            new Example("systole cib show 7", "prints what changed"),
-            new Example("systole cib show 7 --whole", "prints the whole CIB as it then was")),
-        new Options()
-            .addOption(LongOptions.flag("whole", "Print all of the configuration as it was.")));
+    return new Usage("cib show", "NUMBER", "Show what a change of the configuration was")
+        .description("Prints the patchset that made the configuration of the one before.")
+        .example("7", "prints what changed")
+        .example("7 --whole", "prints the whole CIB as it then was")
+        .flag("whole", "Print all of the configuration as it was.");
   }
 
   @Override

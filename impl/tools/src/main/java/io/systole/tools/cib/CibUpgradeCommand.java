@@ -1,49 +1,41 @@
 package io.systole.tools.cib;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.cib.upgrade.Upgraded;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Example;
-import io.systole.tools.command.Command.Usage;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole cib upgrade}: brings the cluster's configuration to the newest schema. */
 final class CibUpgradeCommand implements Command {
 
   private static final Option DRY_RUN =
-      Option.builder().longOpt("dry-run").desc("Tell what would change, and change nothing.").get();
+      CommandOptions.flag("dry-run", "Tell what would change, and change nothing.");
 
   private static final Option KEEP =
-      Option.builder()
-          .longOpt("keep")
-          .hasArg()
-          .argName("FILE")
-          .desc("Where the original is kept (default: cib-VERSION.xml in this folder).")
-          .get();
+      CommandOptions.value(
+          "keep", "FILE", "Where the original is kept (default: cib-VERSION.xml in this folder).");
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "cib upgrade",
-        "",
-        "Bring the configuration to the newest schema",
-        "Every change is told. The original is kept in a file, which 'systole cib replace' takes"
-            + " back. Nothing is changed if the configuration has changed in the meantime.",
-        ImmutableList.of(
-            new Example("systole cib upgrade --dry-run", "tells what would change"),
-            new Example("systole cib upgrade --keep before.xml", "upgrades, and keeps the old")),
-        new Options().addOption(DRY_RUN).addOption(KEEP));
+    return new Usage("cib upgrade", "", "Bring the configuration to the newest schema")
+        .description(
+            "Every change is told. The original is kept in a file, which 'systole cib replace' takes"
+                + " back. Nothing is changed if the configuration has changed in the meantime.")
+        .example("--dry-run", "tells what would change")
+        .example("--keep before.xml", "upgrades, and keeps the old")
+        .option(DRY_RUN)
+        .option(KEEP);
   }
 
   @Override

@@ -1,47 +1,37 @@
 package io.systole.tools.cib;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.InputFiles;
 import io.systole.cib.upgrade.CibUpgrade;
 import io.systole.cib.upgrade.UpgradeRefused;
 import io.systole.cib.upgrade.Upgraded;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Example;
-import io.systole.tools.command.Command.Usage;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import io.systole.xml.XmlException;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole upgrade FILE}: brings a configuration in a file to the newest schema. */
 public final class UpgradeCommand implements Command {
 
   private static final Option OUTPUT =
-      Option.builder("o")
-          .longOpt("output")
-          .hasArg()
-          .argName("FILE")
-          .desc("Write the result there (default: standard output).")
-          .get();
+      CommandOptions.value(
+          'o', "output", "FILE", "Write the result there (default: standard output).");
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "upgrade",
-        "FILE",
-        "Bring a configuration in a file to the newest schema",
-        "The result is written to standard output, or to the file that --output names; what was"
-            + " changed is told on standard error. Comments stay, but for those in what is dropped."
-            + " FILE itself is left as it is. FILE may be - for standard input.",
-        ImmutableList.of(
-            new Example("systole upgrade cib.xml > new.xml", "upgrades a file"),
-            new Example(
-                "systole cib query | systole upgrade - > /dev/null", "tells what would change")),
-        new Options().addOption(OUTPUT));
+    return new Usage("upgrade", "FILE", "Bring a configuration in a file to the newest schema")
+        .description(
+            "The result is written to standard output, or to the file that --output names; what was"
+                + " changed is told on standard error. Comments stay, but for those in what is dropped."
+                + " FILE itself is left as it is. FILE may be - for standard input.")
+        .example("cib.xml > new.xml", "upgrades a file")
+        .exampleLine("systole cib query | systole upgrade - > /dev/null", "tells what would change")
+        .option(OUTPUT);
   }
 
   @Override

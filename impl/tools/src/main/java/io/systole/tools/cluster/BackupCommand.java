@@ -1,8 +1,5 @@
 package io.systole.tools.cluster;
 
-import static io.systole.tools.command.LongOptions.flag;
-
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.setup.backup.Backup;
 import io.systole.setup.backup.BackupArchive;
@@ -11,42 +8,35 @@ import io.systole.setup.backup.StoreBackup;
 import io.systole.setup.nodes.NodeFiles;
 import io.systole.setup.nodes.NodeMachine;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Example;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.LongOptions;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole backup}. */
 final class BackupCommand implements Command {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "backup",
-        "FILE",
-        "Save everything that the cluster needs in one file",
-        "Saves the configuration, the secrets, the store for applications, and of each node"
-            + " corosync.conf, systole.xml, keys,"
-            + " accounts, certificates and the settings of SBD. Other nodes are read by ssh. The"
-            + " file is a compressed tar file with mode 0600, and is not encrypted.",
-        ImmutableList.of(new Example("systole backup shop.tar.gz", "saves the cluster")),
-        new Options()
-            .addOption(flag("force", "Replace the file if it is there."))
-            .addOption(flag("no-store", "Leave the store for applications out."))
-            .addOption(
-                LongOptions.value(
-                    "store-snapshot",
-                    "FILE",
-                    "Take this snapshot of the store, as of etcdctl snapshot save."))
-            .addOption(flag("dry-run", "List the content, and write no file.")));
+    return new Usage("backup", "FILE", "Save everything that the cluster needs in one file")
+        .description(
+            "Saves the configuration, the secrets, the store for applications, and of each node"
+                + " corosync.conf, systole.xml, keys,"
+                + " accounts, certificates and the settings of SBD. Other nodes are read by ssh. The"
+                + " file is a compressed tar file with mode 0600, and is not encrypted.")
+        .example("shop.tar.gz", "saves the cluster")
+        .flag("force", "Replace the file if it is there.")
+        .flag("no-store", "Leave the store for applications out.")
+        .value(
+            "store-snapshot",
+            "FILE",
+            "Take this snapshot of the store, as of etcdctl snapshot save.")
+        .flag("dry-run", "List the content, and write no file.");
   }
 
   @Override

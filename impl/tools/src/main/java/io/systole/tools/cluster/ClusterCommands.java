@@ -7,13 +7,13 @@ import io.systole.setup.nodes.NodeProcess;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import io.systole.tools.preflight.CheckCommand;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole cluster ...}: this node's part in a cluster on Corosync. */
 public final class ClusterCommands {
@@ -44,13 +44,10 @@ public final class ClusterCommands {
 
     @Override
     public Usage usage() {
-      return new Usage(
-          "cluster " + verb,
-          "",
-          summary,
-          "Runs " + systemctl() + " for the units " + first + " and " + second + ".",
-          ImmutableList.of(new Example("systole cluster " + verb, verb + "s both units")),
-          new Options().addOption(Procedures.dryRun()));
+      return new Usage("cluster " + verb, "", summary)
+          .description("Runs " + systemctl() + " for the units " + first + " and " + second + ".")
+          .example("", verb + "s both units")
+          .option(Procedures.dryRun());
     }
 
     private static Optional<NodeProcess> running(Context context) {

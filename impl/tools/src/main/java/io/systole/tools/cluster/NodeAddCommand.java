@@ -1,7 +1,5 @@
 package io.systole.tools.cluster;
 
-import static io.systole.tools.command.LongOptions.flag;
-
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.setup.nodes.NodeAddition;
@@ -12,31 +10,27 @@ import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole node add}. */
 final class NodeAddCommand implements Command {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "node add",
-        "NAME=ADDRESS[+ADDRESS]",
-        "Add a node to the running cluster",
-        "Gives the machine corosync.conf, systole.xml, keys and secrets, changes corosync.conf on"
-            + " all nodes, and starts the new one. No running service is moved: if one would move,"
-            + " the node begins in standby. The machine needs the package, and all nodes need ssh"
-            + " as root. The same command continues after an interruption, and sets up a node"
-            + " whose machine was installed anew.",
-        ImmutableList.of(
-            new Example("systole node add node4=192.0.2.14 --dry-run", "prints the steps"),
-            new Example("systole node add node4=192.0.2.14", "adds node4")),
-        new Options()
-            .addOption(flag("standby", "Let the node begin in standby."))
-            .addOption(flag("force", "Replace the files of another cluster on the machine."))
-            .addOption(Procedures.dryRun())
-            .addOption(Procedures.timeout()));
+    return new Usage("node add", "NAME=ADDRESS[+ADDRESS]", "Add a node to the running cluster")
+        .description(
+            "Gives the machine corosync.conf, systole.xml, keys and secrets, changes corosync.conf on"
+                + " all nodes, and starts the new one. No running service is moved: if one would move,"
+                + " the node begins in standby. The machine needs the package, and all nodes need ssh"
+                + " as root. The same command continues after an interruption, and sets up a node"
+                + " whose machine was installed anew.")
+        .example("node4=192.0.2.14 --dry-run", "prints the steps")
+        .example("node4=192.0.2.14", "adds node4")
+        .flag("standby", "Let the node begin in standby.")
+        .flag("force", "Replace the files of another cluster on the machine.")
+        .option(Procedures.dryRun())
+        .option(Procedures.timeout());
   }
 
   @Override

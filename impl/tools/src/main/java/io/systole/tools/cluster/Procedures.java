@@ -4,8 +4,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.nodes.Drain;
 import io.systole.setup.nodes.Procedure;
 import io.systole.tools.command.ChangeOutput;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
-import io.systole.tools.command.LongOptions;
 import io.systole.tools.command.Terminal;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
@@ -16,12 +16,13 @@ final class Procedures {
   private Procedures() {}
 
   static Option dryRun() {
-    return LongOptions.flag(
+    return CommandOptions.flag(
         ChangeOutput.DRY_RUN, "Make all checks and print the steps, but change nothing.");
   }
 
   static Option timeout() {
-    return LongOptions.value("timeout", "SECONDS", "How long each wait may take (default: 600).");
+    return CommandOptions.value(
+        "timeout", "SECONDS", "How long each wait may take (default: 600).");
   }
 
   static boolean isDryRun(CommandLine line) {

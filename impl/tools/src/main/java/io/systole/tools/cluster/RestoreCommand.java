@@ -12,44 +12,38 @@ import io.systole.setup.nodes.NodeMachine;
 import io.systole.setup.nodes.Procedure;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Confirmation;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Terminal;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import io.systole.tools.store.StoreRestoreCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
 
 /** {@code systole restore}. */
 final class RestoreCommand implements Command {
 
   @Override
   public Usage usage() {
-    Usage usage =
-        new UsageBuilder(
-                "restore", "FILE", "Restore a backup onto the cluster or onto new machines")
-            .description(
-                "If Systole runs on this node, the command restores the secrets, the store and the"
-                    + " configuration. It shows the difference and the plan, and asks. Otherwise it"
-                    + " first writes the files of all nodes by ssh, and starts them. The whole file"
-                    + " is checked before anything is written. A snapshot of the store is"
-                    + " restored as by systole store restore.")
-            .example("shop.tar.gz --dry-run", "prints the changes")
-            .example("shop.tar.gz --yes --wait", "restores, and waits for the services")
-            .flag("force", "Accept another cluster's backup, or set a stopped node's CIB aside.")
-            .flag("no-store", "Keep the present keys of the store for applications.")
-            .flag("skip-offline", "Leave out new machines that can't be reached.")
-            .value("self", "NODE", "This node, on a new machine (default: the machine's name).")
-            .build();
-    usage.options().addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get());
-    ChangeOutput.options().forEach(usage.options()::addOption);
-    return usage;
+    return new Usage("restore", "FILE", "Restore a backup onto the cluster or onto new machines")
+        .description(
+            "If Systole runs on this node, the command restores the secrets, the store and the"
+                + " configuration. It shows the difference and the plan, and asks. Otherwise it"
+                + " first writes the files of all nodes by ssh, and starts them. The whole file"
+                + " is checked before anything is written. A snapshot of the store is"
+                + " restored as by systole store restore.")
+        .example("shop.tar.gz --dry-run", "prints the changes")
+        .example("shop.tar.gz --yes --wait", "restores, and waits for the services")
+        .flag("force", "Accept another cluster's backup, or set a stopped node's CIB aside.")
+        .flag("no-store", "Keep the present keys of the store for applications.")
+        .flag("skip-offline", "Leave out new machines that can't be reached.")
+        .value("self", "NODE", "This node, on a new machine (default: the machine's name).")
+        .yes()
+        .options(ChangeOutput.options());
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.systole.tools.cluster;
 
-import static io.systole.tools.command.LongOptions.flag;
-import static io.systole.tools.command.LongOptions.value;
+import static io.systole.tools.command.CommandOptions.value;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
@@ -16,11 +15,11 @@ import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole cluster setup}: the files of one node of a new cluster. */
 final class SetupCommand implements Command {
@@ -30,35 +29,28 @@ final class SetupCommand implements Command {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "cluster setup",
-        "",
-        "Write this node's files for a cluster on Corosync",
-        "Writes corosync.conf with nodes, links, encryption and quorum, a key, and Systole's own"
-            + " configuration. All nodes need the key of the first: copy it to them before you"
-            + " set them up, or name it with --key. A key that is there is kept unless --key and"
-            + " --force are given. Other files that are there are replaced with --force only,"
-            + " except for the example that Corosync's package brings. A new cluster begins with"
-            + " the defaults "
-            + NewCib.defaultsInWords()
-            + "; a stored configuration is never changed.",
-        ImmutableList.of(
-            new Example(
-                "systole cluster setup --name shop --nodes a=10.0.0.1,b=10.0.0.2 --self a",
-                "writes the files of node a"),
-            new Example(
-                "systole cluster setup --name shop --nodes a=10.0.0.1,b=10.0.0.2 --self b --key"
-                    + " authkey",
-                "writes those of node b, with a's key")),
-        new Options()
-            .addOption(value("name", "NAME", "The cluster's name."))
-            .addOption(value("nodes", "LIST", "NAME=ADDRESS[+ADDRESS],... one address per link."))
-            .addOption(value("self", "NODE", "This node (default: this machine's name)."))
-            .addOption(value("token", "MILLIS", "After how long a node is lost (default 1000)."))
-            .addOption(value("key", "FILE", "The key of a node that has been set up."))
-            .addOption(value("root", "FOLDER", "Write below this folder."))
-            .addOption(flag("force", "Replace files that are there."))
-            .addOption(Procedures.dryRun()));
+    return new Usage("cluster setup", "", "Write this node's files for a cluster on Corosync")
+        .description(
+            "Writes corosync.conf with nodes, links, encryption and quorum, a key, and Systole's own"
+                + " configuration. All nodes need the key of the first: copy it to them before you"
+                + " set them up, or name it with --key. A key that is there is kept unless --key and"
+                + " --force are given. Other files that are there are replaced with --force only,"
+                + " except for the example that Corosync's package brings. A new cluster begins with"
+                + " the defaults "
+                + NewCib.defaultsInWords()
+                + "; a stored configuration is never changed.")
+        .example("--name shop --nodes a=10.0.0.1,b=10.0.0.2 --self a", "writes the files of node a")
+        .example(
+            "--name shop --nodes a=10.0.0.1,b=10.0.0.2 --self b --key" + " authkey",
+            "writes those of node b, with a's key")
+        .value("name", "NAME", "The cluster's name.")
+        .value("nodes", "LIST", "NAME=ADDRESS[+ADDRESS],... one address per link.")
+        .value("self", "NODE", "This node (default: this machine's name).")
+        .value("token", "MILLIS", "After how long a node is lost (default 1000).")
+        .value("key", "FILE", "The key of a node that has been set up.")
+        .value("root", "FOLDER", "Write below this folder.")
+        .flag("force", "Replace files that are there.")
+        .option(Procedures.dryRun());
   }
 
   @Override

@@ -10,32 +10,26 @@ import io.systole.tools.command.Command;
 import io.systole.tools.command.Confirmation;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole cluster unblock}. */
 final class UnblockCommand implements Command {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "cluster unblock",
-        "",
-        "Go on without the nodes that are off",
-        "For the survivors of a power cut or of a lost site. It asks whether all absent nodes are"
-            + " really off, and confirms that to the cluster. Then it gives the running"
-            + " nodes quorum, so that they run resources and take changes, and lets the store go"
-            + " on. If an absent node still runs, services run twice. Changes that only the absent"
-            + " nodes have can be set aside when they return.",
-        ImmutableList.of(
-            new Example(
-                "systole cluster unblock --dry-run", "prints the absent nodes and the steps"),
-            new Example("systole cluster unblock", "asks, and goes on without them")),
-        new Options()
-            .addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get())
-            .addOption(Procedures.dryRun())
-            .addOption(Procedures.timeout()));
+    return new Usage("cluster unblock", "", "Go on without the nodes that are off")
+        .description(
+            "For the survivors of a power cut or of a lost site. It asks whether all absent nodes are"
+                + " really off, and confirms that to the cluster. Then it gives the running"
+                + " nodes quorum, so that they run resources and take changes, and lets the store go"
+                + " on. If an absent node still runs, services run twice. Changes that only the absent"
+                + " nodes have can be set aside when they return.")
+        .example("--dry-run", "prints the absent nodes and the steps")
+        .example("", "asks, and goes on without them")
+        .yes()
+        .option(Procedures.dryRun())
+        .option(Procedures.timeout());
   }
 
   @Override

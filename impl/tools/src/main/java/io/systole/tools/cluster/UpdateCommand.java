@@ -1,6 +1,5 @@
 package io.systole.tools.cluster;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.scheduler.state.Node;
 import io.systole.setup.nodes.NodePackage;
@@ -9,30 +8,24 @@ import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.LongOptions;
+import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole cluster update}. */
 final class UpdateCommand implements Command {
 
   @Override
-  public Command.Usage usage() {
-    return new Command.Usage(
-        "cluster update",
-        "",
-        "Install a package on all nodes, one after the other",
-        "Each node is drained, stopped, updated, started and put back into"
-            + " service. The command stops at the first problem; run it again to"
-            + " continue. It needs ssh to the other nodes as root.",
-        ImmutableList.of(
-            new Command.Example(
-                "systole cluster update --with systole_0.2.0_amd64.deb", "updates the cluster")),
-        new Options()
-            .addOption(LongOptions.value("with", "PACKAGE", "The .deb or .rpm file."))
-            .addOption(Procedures.timeout())
-            .addOption(Procedures.dryRun())
-            .addOption(LongOptions.flag("force", "Go on although a service has to pause.")));
+  public Usage usage() {
+    return new Usage("cluster update", "", "Install a package on all nodes, one after the other")
+        .description(
+            "Each node is drained, stopped, updated, started and put back into"
+                + " service. The command stops at the first problem; run it again to"
+                + " continue. It needs ssh to the other nodes as root.")
+        .example("--with systole_0.2.0_amd64.deb", "updates the cluster")
+        .value("with", "PACKAGE", "The .deb or .rpm file.")
+        .option(Procedures.timeout())
+        .option(Procedures.dryRun())
+        .flag("force", "Go on although a service has to pause.");
   }
 
   @Override

@@ -20,15 +20,15 @@ public final class ActionSyntax {
    *
    * @param withLetter the options that also have their first letter as a short name
    */
-  public static UsageBuilder usage(ActionDescription<?> action, ActionField... withLetter) {
-    UsageBuilder usage = new UsageBuilder(action.command(), action.synopsis(), action.summary());
+  public static Usage usage(ActionDescription<?> action, ActionField... withLetter) {
+    Usage usage = new Usage(action.command(), action.synopsis(), action.summary());
     for (ActionField field : action.fields()) {
       if (field.syntax() == Syntax.CHOICE_OPTIONS) {
         field.choices().stream().skip(1).forEach(choice -> usage.flag(choice, field.help()));
       } else if (field.shape() == Shape.FLAG) {
         usage.flag(field.option(), field.help());
       } else if (List.of(withLetter).contains(field)) {
-        usage.lettered(field.option(), field.placeholder(), field.help());
+        usage.value(field.option().charAt(0), field.option(), field.placeholder(), field.help());
       } else if (field.syntax() == Syntax.OPTION) {
         usage.value(field.option(), field.placeholder(), field.help());
       }
@@ -43,7 +43,7 @@ public final class ActionSyntax {
 
   public static ActionValues values(ActionDescription<?> action, Context context, CommandLine line)
       throws AdminException {
-    Arguments arguments = new Arguments(usage(action).build(), line);
+    Arguments arguments = new Arguments(usage(action), line);
     List<ActionField> places = action.arguments();
     if (places.stream()
         .allMatch(one -> one.syntax() == Syntax.ARGUMENT && one.shape() == Shape.REQUIRED)) {

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.Pairs;
-import io.systole.tools.command.Command.Usage;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
@@ -53,7 +52,7 @@ public record Arguments(Usage usage, CommandLine line) {
 
   /** The values of an option that may be repeated. */
   public ImmutableList<String> values(String option) {
-    return ImmutableList.copyOf(LongOptions.values(line, option));
+    return ImmutableList.copyOf(CommandOptions.values(line, option));
   }
 
   /** The values of a repeated option that have the form {@code NAME=VALUE}. */

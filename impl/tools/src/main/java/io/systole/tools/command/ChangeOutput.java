@@ -28,15 +28,16 @@ public final class ChangeOutput {
   public static List<Option> options() {
     return List.of(
         dryRunOption(),
-        LongOptions.flag(WAIT, "Wait for the result. The status is 1 if a service does not run."),
-        LongOptions.flag(
+        CommandOptions.flag(
+            WAIT, "Wait for the result. The status is 1 if a service does not run."),
+        CommandOptions.flag(
             PROGRESS,
             "Report running and waiting operations on standard error, also without a terminal."),
-        LongOptions.value("timeout", "SECONDS", "How long each wait may take (default: 600)."));
+        CommandOptions.value("timeout", "SECONDS", "How long each wait may take (default: 600)."));
   }
 
   public static Option dryRunOption() {
-    return LongOptions.flag(DRY_RUN, "Print the difference and the plan, and change nothing.");
+    return CommandOptions.flag(DRY_RUN, "Print the difference and the plan, and change nothing.");
   }
 
   public static Duration limit(Context context, CommandLine line) throws AdminException {

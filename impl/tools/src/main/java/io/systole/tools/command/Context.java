@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** The session of one command, with its terminal and its command line. */
@@ -21,14 +20,12 @@ public final class Context extends Session {
   public static final Options OPTIONS =
       new Options()
           .addOption(
-              Option.builder("c")
-                  .longOpt("config")
-                  .hasArg()
-                  .argName("FILE")
-                  .desc(
-                      "The node's configuration (default: $SYSTOLE_CONFIG, or"
-                          + " /etc/systole/systole.xml).")
-                  .get());
+              CommandOptions.value(
+                  'c',
+                  "config",
+                  "FILE",
+                  "The node's configuration (default: $SYSTOLE_CONFIG, or"
+                      + " /etc/systole/systole.xml)."));
 
   private final Terminal terminal;
   private final String request;

@@ -9,11 +9,11 @@ import org.apache.commons.cli.CommandLine;
 
 /** An edit command of the catalog that needs no output of its own. */
 public record DescribedEdit(
-    ActionDescription<? extends ConfigurationEdit> described, UnaryOperator<UsageBuilder> help)
+    ActionDescription<? extends ConfigurationEdit> described, UnaryOperator<Usage> help)
     implements EditCommand {
   @Override
   public Usage usage() {
-    return help.apply(ActionSyntax.usage(described)).build();
+    return help.apply(ActionSyntax.usage(described));
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.systole.tools.command;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
-import io.systole.tools.command.Command.Usage;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;

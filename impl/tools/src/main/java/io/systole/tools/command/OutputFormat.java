@@ -22,19 +22,14 @@ public enum OutputFormat {
   }
 
   public static Option option() {
-    return Option.builder()
-        .longOpt(OPTION)
-        .hasArg()
-        .argName("FORMAT")
-        .desc("text (the default) or xml")
-        .get();
+    return CommandOptions.value(OPTION, "FORMAT", "text (the default) or xml");
   }
 
   /** The option with the formats of one command. */
   public static Option option(ReadingCommand<?> command) {
     List<String> formats = new ArrayList<>(command.formats());
     formats.set(0, formats.getFirst() + " (the default)");
-    return LongOptions.value(
+    return CommandOptions.value(
         OPTION, "FORMAT", String.join(", ", formats) + " or " + JsonOutput.FORMAT);
   }
 

@@ -18,7 +18,7 @@ public final class PictureFile {
   private PictureFile() {}
 
   public static Option option(String description) {
-    return LongOptions.value(OPTION, "FILE", description);
+    return CommandOptions.value(OPTION, "FILE", description);
   }
 
   public static boolean isAsked(CommandLine line) {

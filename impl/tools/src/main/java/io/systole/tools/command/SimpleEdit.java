@@ -2,7 +2,6 @@ package io.systole.tools.command;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.edits.ConfigurationEdit;
-import io.systole.tools.command.Command.Usage;
 import org.apache.commons.cli.CommandLine;
 
 /** An edit command that needs no output of its own. */

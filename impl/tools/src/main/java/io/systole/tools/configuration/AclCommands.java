@@ -9,7 +9,7 @@ import io.systole.admin.listing.AclList;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.DescribedEdit;
 import io.systole.tools.command.ListCommand;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import java.util.List;
 
 /** {@code systole acl ...}. */
@@ -52,9 +52,8 @@ public final class AclCommands {
                     .description("Users and groups lose a role that is deleted.")
                     .example("alice", "takes all of alice's own roles away")),
         new ListCommand<>(
-            new UsageBuilder("acl list", "", "List the roles, users and groups of the access lists")
-                .example("", "prints the kind, the id, and the permissions or roles")
-                .build(),
+            new Usage("acl list", "", "List the roles, users and groups of the access lists")
+                .example("", "prints the kind, the id, and the permissions or roles"),
             AclList.class,
             AclCommands::read,
             list -> list.entries().stream().map(AclCommands::row)));

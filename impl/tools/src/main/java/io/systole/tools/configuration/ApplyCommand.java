@@ -10,17 +10,15 @@ import io.systole.admin.file.WantedConfiguration;
 import io.systole.cib.values.Values;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Confirmation;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
 
 /**
  * {@code systole apply}: makes a file the configuration.
@@ -35,33 +33,28 @@ public record ApplyCommand(Function<Context, WantedConfiguration.Parser> parser)
 
   @Override
   public Usage usage() {
-    Usage usage =
-        new UsageBuilder("apply", "FILE", "Make a file the configuration")
-            .description(
-                "FILE has XML or commands, as 'systole export' prints them. Whatever it lacks is"
-                    + " removed. The command shows the difference and the plan, asks, and applies"
-                    + " only if nobody has changed the configuration meanwhile.")
-            .example("cluster.xml", "shows, asks and applies")
-            .example("cluster.xml --check", "ends with 1 if the cluster differs")
-            .example(
-                "cluster.xml --yes --revert-unless-healthy 5min",
-                "goes back if a service does not run after five minutes")
-            .example("--add web.sh", "adds the objects of the file; all others stay")
-            .flag(
-                "add", "Add the file's objects, or replace those with their ids. All others stay.")
-            .flag("check", "Change nothing. The status is 1 if the cluster differs.")
-            .flag("no-restart", "Refuse with status 107 if a running service would be interrupted.")
-            .value(
-                REVERT,
-                "TIME",
-                "The cluster goes back if a service that runs now does not run after this time.")
-            .flag(
-                "force", "Accept new errors of 'systole verify', and values that an agent rejects.")
-            .flag("confirm", "Without FILE: keep the configuration, and cancel the pending revert.")
-            .build();
-    usage.options().addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get());
-    ChangeOutput.options().forEach(usage.options()::addOption);
-    return usage;
+    return new Usage("apply", "FILE", "Make a file the configuration")
+        .description(
+            "FILE has XML or commands, as 'systole export' prints them. Whatever it lacks is"
+                + " removed. The command shows the difference and the plan, asks, and applies"
+                + " only if nobody has changed the configuration meanwhile.")
+        .example("cluster.xml", "shows, asks and applies")
+        .example("cluster.xml --check", "ends with 1 if the cluster differs")
+        .example(
+            "cluster.xml --yes --revert-unless-healthy 5min",
+            "goes back if a service does not run after five minutes")
+        .example("--add web.sh", "adds the objects of the file; all others stay")
+        .flag("add", "Add the file's objects, or replace those with their ids. All others stay.")
+        .flag("check", "Change nothing. The status is 1 if the cluster differs.")
+        .flag("no-restart", "Refuse with status 107 if a running service would be interrupted.")
+        .value(
+            REVERT,
+            "TIME",
+            "The cluster goes back if a service that runs now does not run after this time.")
+        .flag("force", "Accept new errors of 'systole verify', and values that an agent rejects.")
+        .flag("confirm", "Without FILE: keep the configuration, and cancel the pending revert.")
+        .yes()
+        .options(ChangeOutput.options());
   }
 
   @Override

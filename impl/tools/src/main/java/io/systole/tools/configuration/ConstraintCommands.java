@@ -10,12 +10,11 @@ import io.systole.cib.Shown;
 import io.systole.tools.command.ActionSyntax;
 import io.systole.tools.command.Arguments;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.DescribedEdit;
 import io.systole.tools.command.EditCommand;
 import io.systole.tools.command.ReadingCommand;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
@@ -61,8 +60,7 @@ public final class ConstraintCommands {
           .example(
               "location web --rule 'defined pingd' score-attribute=pingd",
               "prefers the node with the highest pingd")
-          .example("order db then web", "starts db first, and stops it last")
-          .build();
+          .example("order db then web", "starts db first, and stops it last");
     }
 
     @Override
@@ -82,9 +80,8 @@ public final class ConstraintCommands {
   private static final class ListAll implements ReadingCommand<ConstraintList> {
     @Override
     public Usage usage() {
-      return new UsageBuilder("constraint list", "[RESOURCE|NODE]", "List the constraints")
-          .example("web", "lists those that name web")
-          .build();
+      return new Usage("constraint list", "[RESOURCE|NODE]", "List the constraints")
+          .example("web", "lists those that name web");
     }
 
     @Override

@@ -3,10 +3,9 @@ package io.systole.tools.configuration;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.file.Export;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole export}. */
@@ -14,13 +13,12 @@ public final class ExportCommand implements ReadingCommand<Export> {
 
   @Override
   public Usage usage() {
-    return new UsageBuilder("export", "", "Print the configuration as a file for 'systole apply'")
+    return new Usage("export", "", "Print the configuration as a file for 'systole apply'")
         .description(
             "The order is stable. The status, and values that the cluster or its agents write, are"
                 + " left out. Passwords are included.")
         .example("", "prints XML")
-        .example("--output-as=commands", "prints the commands that build it")
-        .build();
+        .example("--output-as=commands", "prints the commands that build it");
   }
 
   @Override

@@ -11,11 +11,10 @@ import io.systole.admin.listing.FenceLevelList;
 import io.systole.cib.Shown;
 import io.systole.tools.command.Arguments;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.SimpleEdit;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
@@ -29,7 +28,7 @@ public final class FenceLevelCommands {
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
         new SimpleEdit(
-            new UsageBuilder(
+            new Usage(
                     "fence-level add",
                     "TARGET LEVEL DEVICE...",
                     "Add a step to the fencing of a node")
@@ -39,8 +38,7 @@ public final class FenceLevelCommands {
                 .example("node1 1 board1", "tries the management board first")
                 .example("node1 2 pdu-a pdu-b", "then cuts both power supplies")
                 .flag("pattern", PATTERN)
-                .value("id", "ID", "The id of the level.")
-                .build(),
+                .value("id", "ID", "The id of the level."),
             arguments ->
                 new AddFenceLevel(
                     target(arguments),
@@ -51,13 +49,12 @@ public final class FenceLevelCommands {
                             .split(String.join(",", arguments.from(2)))),
                     arguments.value("id"))),
         new SimpleEdit(
-            new UsageBuilder(
+            new Usage(
                     "fence-level delete",
                     "TARGET [LEVEL]",
                     "Remove one fencing level of a node, or all")
                 .example("node1 2", "removes the second level")
-                .flag("pattern", PATTERN)
-                .build(),
+                .flag("pattern", PATTERN),
             arguments -> {
               Optional<String> level = arguments.optionalLast(1);
               return new DeleteFenceLevels(
@@ -82,9 +79,8 @@ public final class FenceLevelCommands {
   private static final class ListAll implements ReadingCommand<FenceLevelList> {
     @Override
     public Usage usage() {
-      return new UsageBuilder("fence-level list", "", "List the fencing levels")
-          .example("", "prints a line per level")
-          .build();
+      return new Usage("fence-level list", "", "List the fencing levels")
+          .example("", "prints a line per level");
     }
 
     @Override

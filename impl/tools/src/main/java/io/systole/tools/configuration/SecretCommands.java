@@ -10,11 +10,10 @@ import io.systole.admin.secrets.SecretList;
 import io.systole.tools.command.ActionSyntax;
 import io.systole.tools.command.ChangingCommand;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ReadingCommand;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import java.util.stream.Collectors;
 import org.apache.commons.cli.CommandLine;
 
@@ -57,19 +56,16 @@ public final class SecretCommands {
             "",
             "makes all nodes equal to this one"),
         new Listing(
-            new UsageBuilder(
-                    "secret list", "", "List the secrets of this node, without their values")
-                .example("", "prints the resource, the parameter and the state of its file")
-                .build(),
+            new Usage("secret list", "", "List the secrets of this node, without their values")
+                .example("", "prints the resource, the parameter and the state of its file"),
             false),
         new Listing(
-            new UsageBuilder("secret check", "", "Check that all nodes have the same secrets")
+            new Usage("secret check", "", "Check that all nodes have the same secrets")
                 .description(
                     "The status is 1 if a secret of the CIB is missing, damaged or"
                         + " different on a node, or if a node does not answer. No value"
                         + " leaves its node.")
-                .example("", "prints the state of each secret on each node")
-                .build(),
+                .example("", "prints the state of each secret on each node"),
             true));
   }
 
@@ -82,10 +78,7 @@ public final class SecretCommands {
 
     @Override
     public Usage usage() {
-      return ActionSyntax.usage(described)
-          .description(description)
-          .example(example, effect)
-          .build();
+      return ActionSyntax.usage(described).description(description).example(example, effect);
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.systole.tools.command.Arguments;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.DescribedEdit;
 import io.systole.tools.command.SimpleEdit;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -38,23 +38,20 @@ public final class SettingCommands {
             ClusterEdits.UNSET_OPTIONS,
             usage -> usage.example("no-quorum-policy", "goes back to the default")),
         new SimpleEdit(
-            new UsageBuilder(
-                    "node attribute", "NODE [NAME=VALUE...]", "Set lasting attributes of a node")
+            new Usage("node attribute", "NODE [NAME=VALUE...]", "Set lasting attributes of a node")
                 .description(
                     "Rules of constraints test them. An empty value, as in NAME=, removes the"
                         + " attribute.")
                 .example("node1 site=east", "sets an attribute")
-                .value("utilization", "NAME=AMOUNT", "Set a capacity of the node; may be repeated.")
-                .build(),
+                .value(
+                    "utilization", "NAME=AMOUNT", "Set a capacity of the node; may be repeated."),
             SettingCommands::attributes),
         new SimpleEdit(
-            new UsageBuilder(
-                    "cib put", "SECTION XML", "Add or replace one element that no command makes")
+            new Usage("cib put", "SECTION XML", "Add or replace one element that no command makes")
                 .description(
                     "Files of commands use it for bundles, templates, tags, access lists and rules"
                         + " on time.")
-                .example("tags '<tag id=\"shop\"><obj_ref id=\"web\"/></tag>'", "adds a tag")
-                .build(),
+                .example("tags '<tag id=\"shop\"><obj_ref id=\"web\"/></tag>'", "adds a tag"),
             arguments -> new AddElement(arguments.word(0), parse(arguments.last(1)))));
   }
 

@@ -6,7 +6,7 @@ import io.systole.admin.listing.TagList;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.DescribedEdit;
 import io.systole.tools.command.ListCommand;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import java.util.List;
 
 /** {@code systole tag ...}. */
@@ -32,9 +32,8 @@ public final class TagCommands {
                         "Its resources stay. It is refused while a constraint names the tag.")
                     .example("shop", "removes the tag shop")),
         new ListCommand<>(
-            new UsageBuilder("tag list", "", "List the tags")
-                .example("", "prints each tag with its members")
-                .build(),
+            new Usage("tag list", "", "List the tags")
+                .example("", "prints each tag with its members"),
             TagList.class,
             session -> TagList.of(session.cib().query("")),
             list ->

@@ -9,11 +9,10 @@ import io.systole.admin.change.Action;
 import io.systole.admin.listing.TicketList;
 import io.systole.tools.command.ActionSyntax;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.ConfirmedCommand;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ListCommand;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
@@ -48,9 +47,8 @@ public final class TicketCommands {
             "Its resources start again if it is granted.",
             Optional.empty()),
         new ListCommand<>(
-            new UsageBuilder("ticket list", "", "List the tickets")
-                .example("", "prints each ticket with its state and its resources")
-                .build(),
+            new Usage("ticket list", "", "List the tickets")
+                .example("", "prints each ticket with its state and its resources"),
             TicketList.class,
             session -> TicketList.of(session.cib().query("")),
             list ->
@@ -68,11 +66,11 @@ public final class TicketCommands {
 
     @Override
     public Usage usage() {
-      UsageBuilder usage =
+      Usage usage =
           ActionSyntax.usage(described)
               .description(description)
               .example("site-a", "site-a " + result + " afterwards");
-      return (asks.isPresent() ? usage.yes() : usage).build();
+      return asks.isPresent() ? usage.yes() : usage;
     }
 
     @Override

@@ -10,7 +10,7 @@ import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,11 +39,10 @@ public final class ConsoleCommands {
   private static final class Link implements Command {
     @Override
     public Usage usage() {
-      return new UsageBuilder("console link", "", "Print a link that logs you in to the console")
+      return new Usage("console link", "", "Print a link that logs you in to the console")
           .description("The link is valid once, for five minutes. The session has your rights.")
           .example("", "prints the link")
-          .value(USER, "USER", "Make it for another user. Only root may do that.")
-          .build();
+          .value(USER, "USER", "Make it for another user. Only root may do that.");
     }
 
     @Override
@@ -57,7 +56,7 @@ public final class ConsoleCommands {
   private static final class Token implements Command {
     @Override
     public Usage usage() {
-      return new UsageBuilder(
+      return new Usage(
               "console token", "create|delete NAME", "Create or delete a token for the HTTP API")
           .description(
               "A token has your rights, and is valid on this node. It is printed once, and only its"
@@ -66,8 +65,7 @@ public final class ConsoleCommands {
           .example("delete prometheus", "ends the token")
           .flag("read-only", "The new token cannot apply actions.")
           .value("days", "DAYS", "How long the new token is valid (default: 365).")
-          .value(USER, "USER", "Act for another user. Only root may do that.")
-          .build();
+          .value(USER, "USER", "Act for another user. Only root may do that.");
     }
 
     @Override
@@ -97,10 +95,9 @@ public final class ConsoleCommands {
   private static final class ListTokens implements ReadingCommand<TokenList> {
     @Override
     public Usage usage() {
-      return new UsageBuilder("console tokens", "", "List the tokens for the HTTP API")
+      return new Usage("console tokens", "", "List the tokens for the HTTP API")
           .description("Lists your tokens on this node. For root it lists those of all users.")
-          .example("", "lists them with their rights and their expiry")
-          .build();
+          .example("", "lists them with their rights and their expiry");
     }
 
     @Override
@@ -129,15 +126,13 @@ public final class ConsoleCommands {
   private static final class Certificate implements Command {
     @Override
     public Usage usage() {
-      return new UsageBuilder(
-              "console certificate", "[HOST...]", "Make a certificate for the console")
+      return new Usage("console certificate", "[HOST...]", "Make a certificate for the console")
           .description(
               "Writes console.crt and console.key beside systole.xml. The certificate is"
                   + " self-signed, and valid for 824 days for the hosts and the node's name."
                   + " Restart the console afterwards.")
           .example("node1.example.org 192.0.2.11", "makes it for this name and this address")
-          .flag("force", "Replace the certificate that is there.")
-          .build();
+          .flag("force", "Replace the certificate that is there.");
     }
 
     @Override

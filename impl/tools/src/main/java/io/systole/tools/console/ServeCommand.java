@@ -5,10 +5,10 @@ import io.systole.admin.AdminException;
 import io.systole.console.Console;
 import io.systole.console.Settings;
 import io.systole.tools.command.Command;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.LongOptions;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
@@ -18,7 +18,7 @@ final class ServeCommand implements Command {
 
   @Override
   public Usage usage() {
-    return new UsageBuilder("console", "", "Serve the web console and the HTTP API")
+    return new Usage("console", "", "Serve the web console and the HTTP API")
         .description(
             "The unit systole-console runs it. Log in with 'systole console link', or with an"
                 + " account of remote access. Each user has the same rights as on the command"
@@ -31,8 +31,7 @@ final class ServeCommand implements Command {
             "The default is 127.0.0.1:7631. Any other than a loopback address needs TLS.")
         .value("file", "CIB", "Show a saved CIB in place of the cluster.")
         .value("name", "HOST", "A further host name that browsers use. It may be repeated.")
-        .value("tls", "FOLDER", "Use TLS with console.crt and console.key of this folder.")
-        .build();
+        .value("tls", "FOLDER", "Use TLS with console.crt and console.key of this folder.");
   }
 
   @Override
@@ -43,7 +42,7 @@ final class ServeCommand implements Command {
             context.configurationFile(),
             Optional.ofNullable(line.getOptionValue("file")).map(Path::of),
             Settings.listen(Optional.ofNullable(line.getOptionValue("listen"))),
-            ImmutableList.copyOf(LongOptions.values(line, "name")),
+            ImmutableList.copyOf(CommandOptions.values(line, "name")),
             Optional.ofNullable(line.getOptionValue("tls")).map(Path::of));
     try (Console console = Console.start(settings)) {
       context.terminal().line("serving " + console.url());

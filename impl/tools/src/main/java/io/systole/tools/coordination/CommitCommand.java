@@ -1,53 +1,38 @@
 package io.systole.tools.coordination;
 
 import com.google.common.base.Splitter;
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.admin.AdminException;
 import io.systole.client.AtomicCommit;
 import io.systole.client.Coordinator;
 import io.systole.ipc.IpcException;
-import io.systole.tools.command.Command.Example;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.LongOptions;
+import io.systole.tools.command.Usage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole commit}. */
 final class CommitCommand implements StoreTool {
   @Override
   public Usage usage() {
-    return new Usage(
-        "commit",
-        "NAME",
-        "Decide together whether all commit",
-        "Each participant runs this command. All end with 0 for commit, or all"
-            + " with 1 for abort. With 69 the result is not known: run it again. The"
-            + " result stays in the store until --forget. Another list of participants"
-            + " under the same name is refused with 64.",
-        ImmutableList.of(
-            new Example(
-                "systole commit v2 --among n1,n2 --prepare ./stage",
-                "commits if ./stage succeeds on both")),
-        new Options()
-            .addOption(LongOptions.value("among", "LIST", "All participants, with commas."))
-            .addOption(LongOptions.value("as", "NAME", "This participant (the node's name)."))
-            .addOption(
-                LongOptions.value(
-                    "prepare", "COMMAND", "A shell command whose success is the vote."))
-            .addOption(
-                LongOptions.value(
-                    "pre-commit", "COMMAND", "Adds a third phase: it runs when all are prepared."))
-            .addOption(
-                LongOptions.value("timeout", "SECONDS", "How long to wait in each phase (60)."))
-            .addOption(LongOptions.flag("forget", "Remove the commit from the store.")));
+    return new Usage("commit", "NAME", "Decide together whether all commit")
+        .description(
+            "Each participant runs this command. All end with 0 for commit, or all"
+                + " with 1 for abort. With 69 the result is not known: run it again. The"
+                + " result stays in the store until --forget. Another list of participants"
+                + " under the same name is refused with 64.")
+        .example("v2 --among n1,n2 --prepare ./stage", "commits if ./stage succeeds on both")
+        .value("among", "LIST", "All participants, with commas.")
+        .value("as", "NAME", "This participant (the node's name).")
+        .value("prepare", "COMMAND", "A shell command whose success is the vote.")
+        .value("pre-commit", "COMMAND", "Adds a third phase: it runs when all are prepared.")
+        .value("timeout", "SECONDS", "How long to wait in each phase (60).")
+        .flag("forget", "Remove the commit from the store.");
   }
 
   @Override

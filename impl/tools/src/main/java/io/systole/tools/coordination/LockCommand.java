@@ -2,18 +2,15 @@ package io.systole.tools.coordination;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.collect.Comparators;
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.checks.StorePause;
 import io.systole.client.ClusterLock;
 import io.systole.client.Coordinator;
 import io.systole.client.Lease;
 import io.systole.ipc.IpcException;
-import io.systole.tools.command.Command.Example;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.LongOptions;
+import io.systole.tools.command.Usage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +18,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeoutException;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /**
  * {@code systole lock} and {@code systole elect}.
@@ -35,28 +31,25 @@ record LockCommand(boolean elect) implements StoreTool {
   public Usage usage() {
     String word = elect ? "elect" : "lock";
     return new Usage(
-        word,
-        "NAME [-- COMMAND...]",
-        elect ? "Run a command while this node leads" : "Run a command under a lock of the cluster",
-        "The command finds a number that only grows in SYSTOLE_FENCING_TOKEN."
-            + " If the lease can't be renewed, the command is stopped before anybody"
-            + " else can begin. "
-            + (elect ? "Then this node stands again." : "Then the status is 69.")
-            + " Otherwise the status is the command's. Without a command it prints"
-            + " the holder.",
-        ImmutableList.of(
-            new Example(
-                "systole " + word + " reports -- ./make-reports", "runs on one node at a time")),
-        new Options()
-            .addOption(
-                LongOptions.value(
-                    "ttl",
-                    "SECONDS",
-                    "How long the lease lasts without renewal (20; on two nodes as long as fencing"
-                        + " needs)."))
-            .addOption(
-                LongOptions.value(
-                    "timeout", "SECONDS", "How long to wait (for ever). 0 only tries.")));
+            word,
+            "NAME [-- COMMAND...]",
+            elect
+                ? "Run a command while this node leads"
+                : "Run a command under a lock of the cluster")
+        .description(
+            "The command finds a number that only grows in SYSTOLE_FENCING_TOKEN."
+                + " If the lease can't be renewed, the command is stopped before anybody"
+                + " else can begin. "
+                + (elect ? "Then this node stands again." : "Then the status is 69.")
+                + " Otherwise the status is the command's. Without a command it prints"
+                + " the holder.")
+        .example("reports -- ./make-reports", "runs on one node at a time")
+        .value(
+            "ttl",
+            "SECONDS",
+            "How long the lease lasts without renewal (20; on two nodes as long as fencing"
+                + " needs).")
+        .value("timeout", "SECONDS", "How long to wait (for ever). 0 only tries.");
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.systole.tools.coordination;
 
 import com.google.common.base.Stopwatch;
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.client.Coordinator;
 import io.systole.client.Readiness;
@@ -9,11 +8,9 @@ import io.systole.daemons.runtime.BootId;
 import io.systole.ipc.IpcException;
 import io.systole.node.AgentEnvironment;
 import io.systole.node.config.NodeConfiguration;
-import io.systole.tools.command.Command.Example;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.LongOptions;
+import io.systole.tools.command.Usage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole ready}. */
 final class ReadyCommand implements StoreTool {
@@ -30,25 +26,16 @@ final class ReadyCommand implements StoreTool {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "ready",
-        "[-- COMMAND...]",
-        "Report that a service is ready, or wait for that",
-        "With a command, an earlier report is withdrawn, the command starts the"
-            + " service, and the new report is awaited. An agent's start needs no"
-            + " more. A report from before the node's reboot does not count.",
-        ImmutableList.of(
-            new Example(
-                "systole ready --name db -- systemctl start db", "returns when db is ready"),
-            new Example("systole ready --name db", "is what db calls then")),
-        new Options()
-            .addOption(
-                LongOptions.value(
-                    "name", "NAME", "The service (the resource of the calling agent)."))
-            .addOption(LongOptions.flag("wait", "Only wait for the report."))
-            .addOption(
-                LongOptions.value(
-                    "timeout", "SECONDS", "How long to wait, for the command too (for ever).")));
+    return new Usage("ready", "[-- COMMAND...]", "Report that a service is ready, or wait for that")
+        .description(
+            "With a command, an earlier report is withdrawn, the command starts the"
+                + " service, and the new report is awaited. An agent's start needs no"
+                + " more. A report from before the node's reboot does not count.")
+        .example("--name db -- systemctl start db", "returns when db is ready")
+        .example("--name db", "is what db calls then")
+        .value("name", "NAME", "The service (the resource of the calling agent).")
+        .flag("wait", "Only wait for the report.")
+        .value("timeout", "SECONDS", "How long to wait, for the command too (for ever).");
   }
 
   @Override

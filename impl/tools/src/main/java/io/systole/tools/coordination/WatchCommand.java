@@ -1,29 +1,24 @@
 package io.systole.tools.coordination;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.client.Coordinator;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.PlainText;
-import io.systole.tools.command.Command.Example;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.LongOptions;
+import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole watch}. */
 final class WatchCommand implements StoreTool {
   @Override
   public Usage usage() {
-    return new Usage(
-        "watch",
-        "PREFIX",
-        "Show keys of the store, and each change",
-        "Each line has the revision, put or delete, the key and the value, with" + " tabs between.",
-        ImmutableList.of(new Example("systole watch /service/", "follows Patroni, until Ctrl-C")),
-        new Options().addOption(LongOptions.flag("once", "Show the keys and end.")));
+    return new Usage("watch", "PREFIX", "Show keys of the store, and each change")
+        .description(
+            "Each line has the revision, put or delete, the key and the value, with"
+                + " tabs between.")
+        .example("/service/", "follows Patroni, until Ctrl-C")
+        .flag("once", "Show the keys and end.");
   }
 
   @Override

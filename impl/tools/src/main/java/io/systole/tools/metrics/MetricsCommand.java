@@ -1,6 +1,5 @@
 package io.systole.tools.metrics;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.net.httpserver.HttpExchange;
@@ -10,19 +9,17 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.metrics.Metrics;
 import io.systole.admin.metrics.NodeMetrics;
 import io.systole.posix.Threads;
-import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.JsonOutput;
-import io.systole.tools.command.LongOptions;
 import io.systole.tools.command.OutputFormat;
 import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole metrics}: prints or serves them. No daemon shares a process with the port. */
 @SuppressForbidden("java.base has no HTTP server; jdk.httpserver exports this one")
@@ -32,23 +29,14 @@ public final class MetricsCommand implements ReadingCommand<Metrics> {
   private static final int MAX_REQUEST_SECONDS = 10;
 
   @Override
-  public Command.Usage usage() {
-    return new Command.Usage(
-        "metrics",
-        "",
-        "Print or serve this node's metrics for Prometheus",
-        "The names are those of ha_cluster_exporter, and Systole's own begin"
-            + " with systole_. Availability and failovers are counted while the"
-            + " command serves. The unit systole-metrics runs it.",
-        ImmutableList.of(
-            new Command.Example(
-                "systole metrics --listen 192.0.2.11", "serves /metrics on port 9664")),
-        new Options()
-            .addOption(
-                LongOptions.value(
-                    "listen",
-                    "ADDRESS[:PORT]",
-                    "Serve them by HTTP, to anybody who can connect.")));
+  public Usage usage() {
+    return new Usage("metrics", "", "Print or serve this node's metrics for Prometheus")
+        .description(
+            "The names are those of ha_cluster_exporter, and Systole's own begin"
+                + " with systole_. Availability and failovers are counted while the"
+                + " command serves. The unit systole-metrics runs it.")
+        .example("--listen 192.0.2.11", "serves /metrics on port 9664")
+        .value("listen", "ADDRESS[:PORT]", "Serve them by HTTP, to anybody who can connect.");
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.systole.tools.node;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.change.Action;
@@ -13,12 +12,11 @@ import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.LongOptions;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.Instant;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole node drain} and {@code undrain}. */
 record DrainCommand(boolean drains) implements Command {
@@ -26,18 +24,13 @@ record DrainCommand(boolean drains) implements Command {
   private static final String TIMEOUT = "How long to wait (default: 600).";
 
   @Override
-  public Command.Usage usage() {
+  public Usage usage() {
     if (!drains) {
-      return new Command.Usage(
-          "node undrain",
-          "[NODE]",
-          "Put a drained node back into service",
-          "Ends its standby and waits until the cluster is idle.",
-          ImmutableList.of(
-              new Command.Example("systole node undrain node2", "lets node2 run resources")),
-          new Options()
-              .addOption(LongOptions.value("timeout", "SECONDS", TIMEOUT))
-              .addOption(ChangeOutput.dryRunOption()));
+      return new Usage("node undrain", "[NODE]", "Put a drained node back into service")
+          .description("Ends its standby and waits until the cluster is idle.")
+          .example("node2", "lets node2 run resources")
+          .value("timeout", "SECONDS", TIMEOUT)
+          .option(ChangeOutput.dryRunOption());
     }
     return ActionSyntax.usage(ControlActions.DRAIN)
         .description(
@@ -46,8 +39,7 @@ record DrainCommand(boolean drains) implements Command {
                 + " in standby and waits until the node is empty.")
         .example("node2 --dry-run", "answers whether node2 may go down now")
         .value("timeout", "SECONDS", TIMEOUT)
-        .flag("dry-run", "Answer and change nothing.")
-        .build();
+        .flag("dry-run", "Answer and change nothing.");
   }
 
   @Override

@@ -9,10 +9,10 @@ import io.systole.admin.nodes.NodeFencing;
 import io.systole.tools.command.ActionSyntax;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.ConfirmedCommand;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
@@ -37,11 +37,11 @@ public final class FenceCommands {
           .example("node3", "reboots node3")
           .example("node3 --action off", "powers node3 off")
           .flag(ChangeOutput.DRY_RUN, ChangeOutput.dryRunOption().getDescription())
-          .lettered(
+          .value(
+              't',
               "timeout",
               "SECONDS",
-              "How long it may take (default " + ControlActions.FENCING.toSeconds() + ").")
-          .build();
+              "How long it may take (default " + ControlActions.FENCING.toSeconds() + ").");
     }
 
     @Override
@@ -74,8 +74,7 @@ public final class FenceCommands {
                   + " which can destroy their data. It gives no quorum; see 'systole cluster"
                   + " unblock'.")
           .example("node3", "shows what will start, and asks")
-          .yes()
-          .build();
+          .yes();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.systole.tools.node;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.ClusterClient;
@@ -15,19 +14,16 @@ import io.systole.protocol.fencing.FencingAction;
 import io.systole.protocol.fencing.FencingPreview;
 import io.systole.setup.nodes.NodeReturn;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Example;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Confirmation;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole fence-test}: whether a node can be fenced, and how that would go. */
 final class FenceTestCommand implements Command {
@@ -41,43 +37,24 @@ final class FenceTestCommand implements Command {
   @Override
   public Usage usage() {
     return new Usage(
-        "fence-test",
-        "NODE | --all",
-        "Test whether a node can be fenced, without fencing it",
-        "Each other node asks its fence devices whether they answer and whether NODE has power. The"
-            + " command then says what a real fencing would do, in which order, and how long that"
-            + " may take. The exit code is 0 if devices that have answered can fence the node. Only"
-            + " --reboot proves that the power really goes. 'systole status' shows when each device"
-            + " has last answered.",
-        ImmutableList.of(
-            new Example("systole fence-test node2", "tests all devices that can fence node2"),
-            new Example("systole fence-test --all", "tests all devices for all nodes"),
-            new Example("systole fence-test node2 --device power-node2", "tests one device"),
-            new Example(
-                "systole fence-test node2 --reboot", "reboots node2 and waits until it is back")),
-        new Options()
-            .addOption(Option.builder("a").longOpt("all").desc("Test this for each node.").get())
-            .addOption(
-                Option.builder()
-                    .longOpt("from-coordinator")
-                    .desc("Do nothing on another node; for timers that run on all nodes.")
-                    .get())
-            .addOption(value("d", "device", "ID", "Test this device alone."))
-            .addOption(
-                value("t", "timeout", "SECONDS", "How long an agent may take to answer (20)."))
-            .addOption(
-                Option.builder()
-                    .longOpt("reboot")
-                    .desc("Then reboot the node, if its devices answer.")
-                    .get())
-            .addOption(
-                Option.builder("y").longOpt("yes").desc("Do not ask before the reboot.").get())
-            .addOption(
-                value("w", "wait", "SECONDS", "How long the node may take to return (600).")));
-  }
-
-  private static Option value(String letter, String name, String argument, String what) {
-    return Option.builder(letter).longOpt(name).hasArg().argName(argument).desc(what).get();
+            "fence-test", "NODE | --all", "Test whether a node can be fenced, without fencing it")
+        .description(
+            "Each other node asks its fence devices whether they answer and whether NODE has power. The"
+                + " command then says what a real fencing would do, in which order, and how long that"
+                + " may take. The exit code is 0 if devices that have answered can fence the node. Only"
+                + " --reboot proves that the power really goes. 'systole status' shows when each device"
+                + " has last answered.")
+        .example("node2", "tests all devices that can fence node2")
+        .example("--all", "tests all devices for all nodes")
+        .example("node2 --device power-node2", "tests one device")
+        .example("node2 --reboot", "reboots node2 and waits until it is back")
+        .flag('a', "all", "Test this for each node.")
+        .flag("from-coordinator", "Do nothing on another node; for timers that run on all nodes.")
+        .value('d', "device", "ID", "Test this device alone.")
+        .value('t', "timeout", "SECONDS", "How long an agent may take to answer (20).")
+        .flag("reboot", "Then reboot the node, if its devices answer.")
+        .flag('y', "yes", "Do not ask before the reboot.")
+        .value('w', "wait", "SECONDS", "How long the node may take to return (600).");
   }
 
   @Override

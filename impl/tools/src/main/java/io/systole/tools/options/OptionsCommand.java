@@ -1,18 +1,15 @@
 package io.systole.tools.options;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.options.OptionList;
-import io.systole.tools.command.Command.Example;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.OutputFormat;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole options}: what a configuration may set, with defaults and meanings. */
 public final class OptionsCommand implements ReadingCommand<OptionList> {
@@ -20,19 +17,19 @@ public final class OptionsCommand implements ReadingCommand<OptionList> {
   @Override
   public Usage usage() {
     return new Usage(
-        "options",
-        "[KIND|NAME...]",
-        "Show what a configuration may set, with defaults and meanings",
-        "KIND is cluster, resource, operation or fencing. NAME is the name of an option, be it the"
-            + " present or an older one. Without either all options are shown. The daemons take"
-            + " their defaults from the same table. On a node, it also shows the present"
-            + " value of a cluster option, and of the defaults of resources and"
-            + " operations.",
-        ImmutableList.of(
-            new Example("systole options cluster", "shows all cluster options"),
-            new Example("systole options stonith-enabled", "shows one, by its older name"),
-            new Example("systole options --output-as=xml", "shows all, for a program to read")),
-        new Options().addOption(OutputFormat.option()));
+            "options",
+            "[KIND|NAME...]",
+            "Show what a configuration may set, with defaults and meanings")
+        .description(
+            "KIND is cluster, resource, operation or fencing. NAME is the name of an option, be it the"
+                + " present or an older one. Without either all options are shown. The daemons take"
+                + " their defaults from the same table. On a node, it also shows the present"
+                + " value of a cluster option, and of the defaults of resources and"
+                + " operations.")
+        .example("cluster", "shows all cluster options")
+        .example("stonith-enabled", "shows one, by its older name")
+        .example("--output-as=xml", "shows all, for a program to read")
+        .option(OutputFormat.option());
   }
 
   @Override

@@ -6,47 +6,39 @@ import io.systole.admin.checks.CheckResults;
 import io.systole.admin.checks.ClusterCheck;
 import io.systole.admin.checks.Silences;
 import io.systole.cluster.corosync.CorosyncConf;
-import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.LongOptions;
 import io.systole.tools.command.OutputFormat;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Xml;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole cluster check}. */
 public final class CheckCommand implements ReadingCommand<CheckResults> {
 
   @Override
-  public Command.Usage usage() {
-    return new Command.Usage(
-        "cluster check",
-        "",
-        "Say what will hurt this cluster",
-        "Examines corosync.conf, the CIB and each node: fencing, quorum,"
-            + " network, watchdog, resources and their units. A node that does not"
-            + " answer through the cluster is asked by ssh."
-            + " The exit status is 1 if there is an error that is not"
-            + " silenced.",
-        ImmutableList.of(
-            new Command.Example("systole cluster check", "prints what there is to say"),
-            new Command.Example(
-                "systole cluster check --silence token --until 2027-01-31 --reason lab",
-                "silences a check for all administrators")),
-        new Options()
-            .addOption(LongOptions.value("conf", "FILE", "Another corosync.conf; implies --local."))
-            .addOption(LongOptions.flag("local", "Ask no other node."))
-            .addOption(
-                LongOptions.flag(
-                    "no-ssh", "Leave out nodes that do not answer through the cluster."))
-            .addOption(LongOptions.value("output-as", "FORMAT", "text (default), xml or junit."))
-            .addOption(LongOptions.value("silence", "ID", "Silence this check."))
-            .addOption(LongOptions.value("until", "DATE", "When the silence ends."))
-            .addOption(LongOptions.value("reason", "TEXT", "Why it is silenced.")));
+  public Usage usage() {
+    return new Usage("cluster check", "", "Say what will hurt this cluster")
+        .description(
+            "Examines corosync.conf, the CIB and each node: fencing, quorum,"
+                + " network, watchdog, resources and their units. A node that does not"
+                + " answer through the cluster is asked by ssh."
+                + " The exit status is 1 if there is an error that is not"
+                + " silenced.")
+        .example("", "prints what there is to say")
+        .example(
+            "--silence token --until 2027-01-31 --reason lab",
+            "silences a check for all administrators")
+        .value("conf", "FILE", "Another corosync.conf; implies --local.")
+        .flag("local", "Ask no other node.")
+        .flag("no-ssh", "Leave out nodes that do not answer through the cluster.")
+        .value("output-as", "FORMAT", "text (default), xml or junit.")
+        .value("silence", "ID", "Silence this check.")
+        .value("until", "DATE", "When the silence ends.")
+        .value("reason", "TEXT", "Why it is silenced.");
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.systole.tools.rehearse;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
@@ -16,10 +15,10 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.LongOptions;
 import io.systole.tools.command.PictureFile;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
 import java.util.HashSet;
@@ -29,26 +28,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole rehearse}. */
 public final class RehearseCommand implements ReadingCommand<Rehearsal.Findings> {
   @Override
   public Usage usage() {
-    return new Usage(
-        "rehearse",
-        "[CIB]",
-        "Find the failures that stop a service",
-        "Plays failures of nodes, resources and fence devices on a copy of the"
-            + " CIB, alone and in pairs. Nothing is changed. The status is 1 if a"
-            + " single failure stops a service for good.",
-        ImmutableList.of(
-            new Example("systole rehearse --picture worst.svg", "rehearses the running cluster")),
-        new Options()
-            .addOption(
-                LongOptions.value("pairs", "NUMBER", "How many pairs of failures to play (2000)."))
-            .addOption(PictureFile.option("Draw the worst single failure there, as SVG."))
-            .addOption(LongOptions.flag("json", "Print only the result of --output-as=json.")));
+    return new Usage("rehearse", "[CIB]", "Find the failures that stop a service")
+        .description(
+            "Plays failures of nodes, resources and fence devices on a copy of the"
+                + " CIB, alone and in pairs. Nothing is changed. The status is 1 if a"
+                + " single failure stops a service for good.")
+        .example("--picture worst.svg", "rehearses the running cluster")
+        .value("pairs", "NUMBER", "How many pairs of failures to play (2000).")
+        .option(PictureFile.option("Draw the worst single failure there, as SVG."))
+        .flag("json", "Print only the result of --output-as=json.");
   }
 
   @Override

@@ -1,32 +1,27 @@
 package io.systole.tools.remote;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.node.access.RemoteAccounts;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.SecretInput;
+import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole remote account}: makes a line for the file of those who may log in. */
 public final class AccountCommand implements Command {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "remote account",
-        "USER",
-        "Make an account for access from other machines",
-        "Asks for a password, or reads it from standard input, and prints the line that admits the"
-            + " user. Add it to the file that <remote accounts=\"FILE\"> of each node names, which"
-            + " only the daemons' user may read. The password itself is not in it.",
-        ImmutableList.of(
-            new Example(
-                "(umask 077; systole remote account hacluster >>/etc/systole/accounts)",
-                "lets tools log in as hacluster")),
-        new Options());
+    return new Usage("remote account", "USER", "Make an account for access from other machines")
+        .description(
+            "Asks for a password, or reads it from standard input, and prints the line that admits the"
+                + " user. Add it to the file that <remote accounts=\"FILE\"> of each node names, which"
+                + " only the daemons' user may read. The password itself is not in it.")
+        .exampleLine(
+            "(umask 077; systole remote account hacluster >>/etc/systole/accounts)",
+            "lets tools log in as hacluster");
   }
 
   @Override

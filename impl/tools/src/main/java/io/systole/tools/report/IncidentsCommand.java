@@ -11,11 +11,11 @@ import io.systole.admin.snapshots.Source;
 import io.systole.admin.timeline.EventTexts;
 import io.systole.admin.timeline.Timeline;
 import io.systole.kernel.PlainText;
-import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.PictureFile;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,21 +30,18 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
   private static final int MAX_ROWS = 30;
 
   @Override
-  public Command.Usage usage() {
-    return new Command.Usage(
-        "incidents",
-        "[N]",
-        "List failures, their recovery and how long services were down",
-        "Shows for each incident what failed, each phase of the recovery, how long"
-            + " each service was down, and what still needs a person. The newest one"
-            + " has the number 1. With N it shows that one with all its events. N is a number,"
-            + " or the id of an incident, which never changes.",
-        ImmutableList.of(
-            new Command.Example("systole incidents", "lists those of the last seven days"),
-            new Command.Example(
-                "systole incidents 1 --picture outage.svg", "draws the newest one")),
-        ReportOptions.ofJournals(FROM)
-            .addOption(PictureFile.option("Draw incident N (default: 1) there, as SVG.")));
+  public Usage usage() {
+    return new Usage(
+            "incidents", "[N]", "List failures, their recovery and how long services were down")
+        .description(
+            "Shows for each incident what failed, each phase of the recovery, how long"
+                + " each service was down, and what still needs a person. The newest one"
+                + " has the number 1. With N it shows that one with all its events. N is a number,"
+                + " or the id of an incident, which never changes.")
+        .example("", "lists those of the last seven days")
+        .example("1 --picture outage.svg", "draws the newest one")
+        .options(ReportOptions.ofJournals(FROM))
+        .option(PictureFile.option("Draw incident N (default: 1) there, as SVG."));
   }
 
   @Override

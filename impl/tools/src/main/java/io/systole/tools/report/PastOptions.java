@@ -5,8 +5,8 @@ import io.systole.admin.past.LookBack;
 import io.systole.admin.past.Moment;
 import io.systole.admin.timeline.EventTexts;
 import io.systole.kernel.PlainText;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
-import io.systole.tools.command.LongOptions;
 import io.systole.tools.command.Terminal;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -24,12 +24,12 @@ public final class PastOptions {
   public static Options all() {
     return new Options()
         .addOption(
-            LongOptions.value(
+            CommandOptions.value(
                 AT, "TIME", "Answer for an earlier time: a date and time, or how long ago."))
         .addOption(
-            LongOptions.value("nodes", "NAMES", "With --at: ask these nodes (default: all)."))
+            CommandOptions.value("nodes", "NAMES", "With --at: ask these nodes (default: all)."))
         .addOption(
-            LongOptions.flag(
+            CommandOptions.flag(
                 "no-ssh", "With --at: leave out nodes that do not answer through the cluster."));
   }
 

@@ -1,7 +1,6 @@
 package io.systole.tools.report;
 
 import com.google.common.base.Splitter;
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.snapshots.Archive;
@@ -10,9 +9,10 @@ import io.systole.setup.report.ClusterReport;
 import io.systole.setup.report.ReportFiles;
 import io.systole.setup.report.ReportSources;
 import io.systole.tools.command.Command;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.LongOptions;
+import io.systole.tools.command.Usage;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
 import io.systole.xml.Element;
@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** {@code systole report}, which is also {@code crm_report}. */
@@ -67,34 +66,27 @@ public final class ReportCommand implements Command, PacemakerCommand {
                 .value("e", "rsh", "COMMAND", "Reach the other nodes by this command, not by ssh.")
                 .get())
         .addOption(
-            Option.builder("d")
-                .longOpt("as-directory")
-                .desc("Write a folder NAME instead of an archive.")
-                .get())
+            CommandOptions.flag('d', "as-directory", "Write a folder NAME instead of an archive."))
         .addOption(
-            LongOptions.value(
+            CommandOptions.value(
                 "dest", "NAME", "The archive, without .tar.bz2; the same as the argument."))
         .addOption(
-            LongOptions.flag("part", "Print each node's part as XML. Nodes ask each other so."))
+            CommandOptions.flag("part", "Print each node's part as XML. Nodes ask each other so."))
         .addOption(
-            LongOptions.value(
+            CommandOptions.value(
                 "plans-part", "XML", "Answer a question about this node's kept plans, likewise."));
   }
 
   @Override
-  public Command.Usage usage() {
-    return new Command.Usage(
-        "report",
-        "[NAME]",
-        summary(),
-        "Writes NAME.tar.bz2 with a timeline, the inputs of the plans, and each node's logs,"
-            + " CIB, fencing history and configuration files. Keys are left out. Secrets are"
-            + " hidden if cibsecret keeps them or their names show what they are."
-            + " Other nodes are asked by ssh.",
-        ImmutableList.of(
-            new Command.Example(
-                "systole report --from '2026-12-24 14:00' outage", "writes outage.tar.bz2")),
-        ownOptions());
+  public Usage usage() {
+    return new Usage("report", "[NAME]", summary())
+        .description(
+            "Writes NAME.tar.bz2 with a timeline, the inputs of the plans, and each node's logs,"
+                + " CIB, fencing history and configuration files. Keys are left out. Secrets are"
+                + " hidden if cibsecret keeps them or their names show what they are."
+                + " Other nodes are asked by ssh.")
+        .example("--from '2026-12-24 14:00' outage", "writes outage.tar.bz2")
+        .options(ownOptions());
   }
 
   @Override
@@ -111,7 +103,7 @@ public final class ReportCommand implements Command, PacemakerCommand {
     }
     ReportSources sources =
         new ReportSources(
-            LongOptions.values(line, "logfile"),
+            CommandOptions.values(line, "logfile"),
             Optional.ofNullable(line.getOptionValue("user")),
             Splitter.on(' ').omitEmptyStrings().splitToList(line.getOptionValue("rsh", "")));
     String name =

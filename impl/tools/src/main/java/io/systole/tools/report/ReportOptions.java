@@ -5,13 +5,12 @@ import com.google.common.primitives.Doubles;
 import io.systole.admin.AdminException;
 import io.systole.admin.timeline.Selection;
 import io.systole.admin.timeline.TimeSpan;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
-import io.systole.tools.command.LongOptions;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** The options that choose the nodes and the time of a report or a timeline. */
@@ -24,43 +23,26 @@ final class ReportOptions {
   static Options ofJournals(String from) {
     return all(from)
         .addOption(
-            LongOptions.flag("no-ssh", "Leave out nodes that do not answer through the cluster."));
+            CommandOptions.flag(
+                "no-ssh", "Leave out nodes that do not answer through the cluster."));
   }
 
   static Options all(String from) {
     return new Options()
         .addOption(
-            Option.builder("f")
-                .longOpt("from")
-                .hasArg()
-                .argName("TIME")
-                .desc("A date and time, or how long ago, as in 30min (default: " + from + ").")
-                .get())
+            CommandOptions.value(
+                'f',
+                "from",
+                "TIME",
+                "A date and time, or how long ago, as in 30min (default: " + from + ")."))
+        .addOption(CommandOptions.value('t', "to", "TIME", "Likewise (default: now)."))
+        .addOption(CommandOptions.value('n', "nodes", "NAMES", "These nodes (default: all)."))
+        .addOption(CommandOptions.flag('S', "single-node", "This node alone, without ssh."))
         .addOption(
-            Option.builder("t")
-                .longOpt("to")
-                .hasArg()
-                .argName("TIME")
-                .desc("Likewise (default: now).")
-                .get())
+            CommandOptions.value(
+                'p', "hide", "PATTERN", "Also hide the values whose names match; may be repeated."))
         .addOption(
-            Option.builder("n")
-                .longOpt("nodes")
-                .hasArg()
-                .argName("NAMES")
-                .desc("These nodes (default: all).")
-                .get())
-        .addOption(
-            Option.builder("S").longOpt("single-node").desc("This node alone, without ssh.").get())
-        .addOption(
-            Option.builder("p")
-                .longOpt("hide")
-                .hasArg()
-                .argName("PATTERN")
-                .desc("Also hide the values whose names match; may be repeated.")
-                .get())
-        .addOption(
-            LongOptions.value(
+            CommandOptions.value(
                 "max-size", "MB", "Leave the oldest lines out beyond this (default: 50)."));
   }
 
@@ -80,14 +62,14 @@ final class ReportOptions {
             ? List.of(context.configuration().node().value())
             : nodes(line);
     return new Selection(
-        span, nodes, LongOptions.values(line, "hide"), limit(line), !line.hasOption("no-ssh"));
+        span, nodes, CommandOptions.values(line, "hide"), limit(line), !line.hasOption("no-ssh"));
   }
 
   /** The names in {@code --nodes}; none for all nodes. */
   static List<String> nodes(CommandLine line) {
     return Splitter.onPattern("[ ,]")
         .omitEmptyStrings()
-        .splitToList(String.join(" ", LongOptions.values(line, "nodes")));
+        .splitToList(String.join(" ", CommandOptions.values(line, "nodes")));
   }
 
   private static long limit(CommandLine line) throws AdminException {

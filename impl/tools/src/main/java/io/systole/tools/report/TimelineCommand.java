@@ -1,12 +1,10 @@
 package io.systole.tools.report;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.timeline.Timeline;
-import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
-import io.systole.tools.command.LongOptions;
 import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Xml;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
@@ -17,20 +15,16 @@ public final class TimelineCommand implements ReadingCommand<Timeline> {
   private static final String FROM = "1h";
 
   @Override
-  public Command.Usage usage() {
-    return new Command.Usage(
-        "timeline",
-        "",
-        "Show what happened on all nodes, and why",
-        "Shows changes of the configuration and of the membership, failures,"
-            + " the coordinator's decisions with their reasons, fencing, starts and"
-            + " stops. Times are in UTC. A node that does not answer through the"
-            + " cluster is asked by ssh.",
-        ImmutableList.of(
-            new Command.Example("systole timeline --from 10min", "shows the last ten minutes")),
-        ReportOptions.ofJournals(FROM)
-            .addOption(
-                LongOptions.flag("part", "Print the events as XML. Nodes ask each other so.")));
+  public Usage usage() {
+    return new Usage("timeline", "", "Show what happened on all nodes, and why")
+        .description(
+            "Shows changes of the configuration and of the membership, failures,"
+                + " the coordinator's decisions with their reasons, fencing, starts and"
+                + " stops. Times are in UTC. A node that does not answer through the"
+                + " cluster is asked by ssh.")
+        .example("--from 10min", "shows the last ten minutes")
+        .options(ReportOptions.ofJournals(FROM))
+        .flag("part", "Print the events as XML. Nodes ask each other so.");
   }
 
   @Override

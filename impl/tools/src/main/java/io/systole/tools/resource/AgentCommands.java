@@ -10,9 +10,9 @@ import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import java.util.stream.Collectors;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole agent ...}: what resources can be made of. These commands need no cluster. */
 public final class AgentCommands {
@@ -25,15 +25,11 @@ public final class AgentCommands {
   private static final class ListAll implements ReadingCommand<AgentList> {
     @Override
     public Usage usage() {
-      return new Usage(
-          "agent list",
-          "[TEXT]",
-          "List the agents of this machine",
-          "Lists the resource agents and fence agents that have TEXT in their name. If TEXT"
-              + " is a class, such as systemd or lsb, it lists all of that class.",
-          ImmutableList.of(
-              new Command.Example("systole agent list sql", "lists agents for SQL databases")),
-          new Options());
+      return new Usage("agent list", "[TEXT]", "List the agents of this machine")
+          .description(
+              "Lists the resource agents and fence agents that have TEXT in their name. If TEXT"
+                  + " is a class, such as systemd or lsb, it lists all of that class.")
+          .example("sql", "lists agents for SQL databases");
     }
 
     @Override
@@ -57,13 +53,10 @@ public final class AgentCommands {
     @Override
     public Usage usage() {
       return new Usage(
-          "agent show",
-          "AGENT",
-          "Describe an agent: parameters, defaults and an example",
-          "AGENT is CLASS[:PROVIDER]:TYPE, or the type alone if only one agent has it.",
-          ImmutableList.of(
-              new Command.Example("systole agent show IPaddr2", "describes ocf:heartbeat:IPaddr2")),
-          new Options());
+              "agent show", "AGENT", "Describe an agent: parameters, defaults and an example")
+          .description(
+              "AGENT is CLASS[:PROVIDER]:TYPE, or the type alone if only one agent has it.")
+          .example("IPaddr2", "describes ocf:heartbeat:IPaddr2");
     }
 
     @Override

@@ -10,10 +10,10 @@ import io.systole.admin.edits.CreateResource;
 import io.systole.cib.CibVersion;
 import io.systole.tools.command.ActionSyntax;
 import io.systole.tools.command.ChangeOutput;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.EditCommand;
 import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Instant;
@@ -35,8 +35,7 @@ final class CreateCommand implements EditCommand {
         .example("server systemd:nginx --group web", "runs nginx where the address is")
         .flag(
             ChangeOutput.DRY_RUN,
-            "Print the XML, with difference and plan as a comment, and change nothing.")
-        .build();
+            "Print the XML, with difference and plan as a comment, and change nothing.");
   }
 
   @Override

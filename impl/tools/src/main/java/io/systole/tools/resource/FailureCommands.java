@@ -13,12 +13,11 @@ import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.JsonOutput;
 import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** The commands that pause monitors, trace an agent, and release a held primary. */
 public final class FailureCommands {
@@ -36,8 +35,7 @@ public final class FailureCommands {
           .description(
               "Sets the meta-attribute monitors-paused-until. The resource runs on, and the cluster"
                   + " still moves and stops it. Its crash is not noticed meanwhile.")
-          .example("db --for 2h", "no monitor of db runs during a backup")
-          .build();
+          .example("db --for 2h", "no monitor of db runs during a backup");
     }
 
     @Override
@@ -58,8 +56,7 @@ public final class FailureCommands {
     public Usage usage() {
       return ActionSyntax.usage(ControlActions.RESUME_MONITOR)
           .description("Removes the meta-attribute monitors-paused-until, also from the members.")
-          .example("db", "the monitors of db run again")
-          .build();
+          .example("db", "the monitors of db run again");
     }
 
     @Override
@@ -80,8 +77,7 @@ public final class FailureCommands {
           .description(
               "Removes the constraint that hold-failed-primary has added. Rebuild the instance's"
                   + " data first. Its fail counts stay until a clean-up.")
-          .example("db-clone node1", "db may start on node1 again")
-          .build();
+          .example("db-clone node1", "db may start on node1 again");
     }
 
     @Override
@@ -106,24 +102,17 @@ public final class FailureCommands {
     @Override
     public Usage usage() {
       return new Usage(
-          "resource trace",
-          "RESOURCE [NODE]",
-          "Show the shell trace of a resource's next calls",
-          "Waits for the next calls of the resource's agent, on one node or on all, and prints"
-              + " each without secrets. It changes no configuration and restarts nothing. The"
-              + " status is 124 if no call has come.",
-          ImmutableList.of(
-              new Example("systole resource trace db", "prints the next monitor of db"),
-              new Example(
-                  "systole resource trace db node2 --calls 5 --for 1h",
-                  "prints up to five calls on node2")),
-          new Options()
-              .addOption(option(CALLS, "NUMBER", "End after so many calls; 1 by default."))
-              .addOption(option(FOR, "TIME", "End after this time; 10min by default.")));
-    }
-
-    private static Option option(String name, String value, String description) {
-      return Option.builder().longOpt(name).hasArg().argName(value).desc(description).get();
+              "resource trace",
+              "RESOURCE [NODE]",
+              "Show the shell trace of a resource's next calls")
+          .description(
+              "Waits for the next calls of the resource's agent, on one node or on all, and prints"
+                  + " each without secrets. It changes no configuration and restarts nothing. The"
+                  + " status is 124 if no call has come.")
+          .example("db", "prints the next monitor of db")
+          .example("db node2 --calls 5 --for 1h", "prints up to five calls on node2")
+          .value(CALLS, "NUMBER", "End after so many calls; 1 by default.")
+          .value(FOR, "TIME", "End after this time; 10min by default.");
     }
 
     @Override

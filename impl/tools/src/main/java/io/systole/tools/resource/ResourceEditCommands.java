@@ -16,12 +16,11 @@ import io.systole.cib.CibVersion;
 import io.systole.tools.command.ActionSyntax;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.DescribedEdit;
 import io.systole.tools.command.EditCommand;
 import io.systole.tools.command.SimpleEdit;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
 /** The commands that change the definition of resources. */
@@ -63,8 +62,7 @@ public final class ResourceEditCommands {
           .description(
               "Their members go too, and so do their constraints, their fencing levels, and a"
                   + " group or clone that becomes empty.")
-          .example("web", "stops and removes web")
-          .build();
+          .example("web", "stops and removes web");
     }
 
     @Override
@@ -81,19 +79,18 @@ public final class ResourceEditCommands {
   private static Command rename() {
     return new StoppingEdit(
         new SimpleEdit(
-            new UsageBuilder("resource rename", "RESOURCE NAME", "Give a resource another name")
+            new Usage("resource rename", "RESOURCE NAME", "Give a resource another name")
                 .description(
                     "All references follow. A primitive is stopped under its old name and started"
                         + " under the new one. The members of a group or clone keep running.")
                 .example("web shop", "renames web")
-                .flag("force", "Do not stop it first.")
-                .build(),
+                .flag("force", "Do not stop it first."),
             arguments -> new RenameResource(arguments.word(0), arguments.last(1))));
   }
 
   private static Command group() {
     return new SimpleEdit(
-        new UsageBuilder(
+        new Usage(
                 "resource group",
                 "GROUP RESOURCE...",
                 "Put resources into a group, or change their order in it")
@@ -103,8 +100,7 @@ public final class ResourceEditCommands {
                 "The members of a group run on one node. They start in their order, and stop in"
                     + " reverse. The group may be new.")
             .example("shop address web", "makes the group shop")
-            .example("shop data --before web", "starts data before web")
-            .build(),
+            .example("shop data --before web", "starts data before web"),
         arguments ->
             new GroupResources(
                 GroupPosition.of(
@@ -114,27 +110,25 @@ public final class ResourceEditCommands {
 
   private static Command ungroup() {
     return new SimpleEdit(
-        new UsageBuilder(
+        new Usage(
                 "resource ungroup",
                 "RESOURCE",
                 "Take a member out of its group, or dissolve a group")
             .description(
                 "The constraints of a dissolved group are removed, unless it had only one member."
                     + " Members keep its settings, tickets and bans.")
-            .example("web", "takes web out of its group")
-            .build(),
+            .example("web", "takes web out of its group"),
         arguments -> new Ungroup(arguments.last(0)));
   }
 
   private static Command cloning() {
     return new SimpleEdit(
-        new UsageBuilder("resource clone", "RESOURCE", "Run a resource or a group on every node")
+        new Usage("resource clone", "RESOURCE", "Run a resource or a group on every node")
             .description("Its constraints go to the clone.")
             .example("web --meta clone-max=2", "runs web on two nodes")
             .flag("promotable", "Promote one instance.")
             .value("name", "NAME", "The name of the clone (default: RESOURCE-clone).")
-            .value("meta", "NAME=VALUE", "Set a meta-attribute of the clone; may be repeated.")
-            .build(),
+            .value("meta", "NAME=VALUE", "Set a meta-attribute of the clone; may be repeated."),
         arguments ->
             new CloneResource(
                 arguments.last(0),
@@ -145,10 +139,9 @@ public final class ResourceEditCommands {
 
   private static Command unclone() {
     return new SimpleEdit(
-        new UsageBuilder("resource unclone", "RESOURCE", "Run a cloned resource on one node only")
+        new Usage("resource unclone", "RESOURCE", "Run a cloned resource on one node only")
             .description("The constraints of the clone go to the resource.")
-            .example("web-clone", "removes the clone and keeps web")
-            .build(),
+            .example("web-clone", "removes the clone and keeps web"),
         arguments -> new Unclone(arguments.last(0)));
   }
 

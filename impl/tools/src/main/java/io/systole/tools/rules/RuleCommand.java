@@ -1,8 +1,5 @@
 package io.systole.tools.rules;
 
-import static io.systole.tools.command.LongOptions.value;
-
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.rules.RuleCheck;
 import io.systole.admin.rules.RuleResults;
@@ -13,42 +10,37 @@ import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.OutputFormat;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole rule}: whether rules hold, and why. */
 public final class RuleCommand implements ReadingCommand<RuleResults> {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "rule",
-        "[RULE...]",
-        "Show whether rules hold, and why",
-        "RULE is the id of a rule; without one all are shown. A rule about nodes is shown per"
-            + " node, unless one is named. The status is 0 if every rule holds; else that of the"
-            + " first that does not: 110 if its time is over, 111 if it is to come, 113 if it is"
-            + " something else than time.",
-        ImmutableList.of(
-            new Example("systole rule", "shows all rules of the cluster"),
-            new Example(
-                "systole rule web-in-office-hours --date '2026-12-24 18:00'",
-                "shows whether a rule will hold then"),
-            new Example(
-                "systole rule big-nodes --node node2 --cib saved.xml",
-                "shows why a rule of a saved CIB holds on a node")),
-        new Options()
-            .addOption(value("cib", "FILE", "Take the CIB of a file instead of the cluster's."))
-            .addOption(value("date", "DATE", "The moment, as ISO 8601 writes it (default: now)."))
-            .addOption(value("node", "NODE", "The node that is meant."))
-            .addOption(value("resource", "RESOURCE", "The resource that is meant."))
-            .addOption(value("operation", "NAME", "The operation that is meant."))
-            .addOption(value("interval", "TIME", "The interval of the operation (default: 0)."))
-            .addOption(OutputFormat.option()));
+    return new Usage("rule", "[RULE...]", "Show whether rules hold, and why")
+        .description(
+            "RULE is the id of a rule; without one all are shown. A rule about nodes is shown per"
+                + " node, unless one is named. The status is 0 if every rule holds; else that of the"
+                + " first that does not: 110 if its time is over, 111 if it is to come, 113 if it is"
+                + " something else than time.")
+        .example("", "shows all rules of the cluster")
+        .example(
+            "web-in-office-hours --date '2026-12-24 18:00'", "shows whether a rule will hold then")
+        .example(
+            "big-nodes --node node2 --cib saved.xml",
+            "shows why a rule of a saved CIB holds on a node")
+        .value("cib", "FILE", "Take the CIB of a file instead of the cluster's.")
+        .value("date", "DATE", "The moment, as ISO 8601 writes it (default: now).")
+        .value("node", "NODE", "The node that is meant.")
+        .value("resource", "RESOURCE", "The resource that is meant.")
+        .value("operation", "NAME", "The operation that is meant.")
+        .value("interval", "TIME", "The interval of the operation (default: 0).")
+        .option(OutputFormat.option());
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.systole.tools.simulate;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.Version;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ProcessExit;
@@ -38,7 +39,7 @@ public final class CrmSimulate {
   public ExitCode run(List<String> args) {
     try {
       Options options = SimulateOptions.all();
-      options.addOption(Option.builder("h").longOpt("help").desc("Show this help.").get());
+      options.addOption(CommandOptions.flag('h', "help", "Show this help."));
       options.addOption(Option.builder("?").longOpt("help-all").desc("The same as --help.").get());
       options.addOption(Option.builder("$").longOpt("version").desc("Show the version.").get());
       CommandLine line =

@@ -1,16 +1,16 @@
 package io.systole.tools.simulate;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.simulate.SimulationResult;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.JsonOutput;
 import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole simulate}: what {@code crm_simulate} does, and whole suites in one process. */
 public final class SimulateCommand implements ReadingCommand<SimulationResult> {
@@ -19,29 +19,24 @@ public final class SimulateCommand implements ReadingCommand<SimulationResult> {
 
   @Override
   public Usage usage() {
-    Options options = SimulateOptions.all();
-    options.addOption(
-        folder("suite", "Run all cases of a suite: manifest.tsv, and xml/NAME.xml for each."));
-    options.addOption(
-        folder("out", "With --suite: write exp/, summary/, scores/ and dot/ of all cases here."));
-    return new Usage(
-        "simulate",
-        "",
-        "Show what the cluster would do",
-        "Plans a transition for the CIB of a file or of the running cluster, executes it on a copy"
-            + " of the cluster's state, and shows the status before and after. Nothing is done to"
-            + " the cluster. The options are those of crm_simulate.",
-        ImmutableList.of(
-            new Example(
-                "systole simulate -LS --node-fail node2",
-                "shows what the loss of node2 would mean"),
-            new Example("systole simulate -x cib.xml -RsQ", "prints the scores for a saved CIB"),
-            new Example("systole simulate --suite DIR --out DIR", "runs a regression suite")),
-        options);
+    return new Usage("simulate", "", "Show what the cluster would do")
+        .description(
+            "Plans a transition for the CIB of a file or of the running cluster, executes it on a copy"
+                + " of the cluster's state, and shows the status before and after. Nothing is done to"
+                + " the cluster. The options are those of crm_simulate.")
+        .example("-LS --node-fail node2", "shows what the loss of node2 would mean")
+        .example("-x cib.xml -RsQ", "prints the scores for a saved CIB")
+        .example("--suite DIR --out DIR", "runs a regression suite")
+        .options(SimulateOptions.all())
+        .option(
+            folder("suite", "Run all cases of a suite: manifest.tsv, and xml/NAME.xml for each."))
+        .option(
+            folder(
+                "out", "With --suite: write exp/, summary/, scores/ and dot/ of all cases here."));
   }
 
   private static Option folder(String name, String description) {
-    return Option.builder().longOpt(name).hasArg().argName("DIR").desc(description).get();
+    return CommandOptions.value(name, "DIR", description);
   }
 
   @Override

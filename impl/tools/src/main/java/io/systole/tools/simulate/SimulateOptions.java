@@ -11,7 +11,7 @@ import io.systole.scheduler.simulate.OperationSpec;
 import io.systole.scheduler.simulate.Presence;
 import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.SimulationException;
-import io.systole.tools.command.LongOptions;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.OutputFormat;
 import java.util.OptionalLong;
 import org.apache.commons.cli.CommandLine;
@@ -56,7 +56,7 @@ final class SimulateOptions {
     value("P", "profile", "DIR", "Time the planning of each XML file in a folder.");
     value("N", "repeat", "N", "With --profile, repeat each N times.");
     value("", "output-as", "FORMAT", "text (default) or xml.");
-    options.addOption(LongOptions.flag("text-fancy", "Accepted, and without effect."));
+    options.addOption(CommandOptions.flag("text-fancy", "Accepted, and without effect."));
     value("", "output-to", "FILE", "Write to a file instead of standard output.");
   }
 

@@ -5,16 +5,16 @@ import io.systole.admin.AdminException;
 import io.systole.admin.past.PastStatus;
 import io.systole.admin.snapshots.Source;
 import io.systole.kernel.PlainText;
-import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import io.systole.tools.report.PastOptions;
 import java.time.ZoneId;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole status --at TIME}. */
-record PastStatusCommand(Command.Usage usage) implements ReadingCommand<PastStatus> {
+record PastStatusCommand(Usage usage) implements ReadingCommand<PastStatus> {
 
   @Override
   public Class<PastStatus> result() {

@@ -4,31 +4,24 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.status.ResourceDefinition;
 import io.systole.cib.resources.References;
-import io.systole.tools.command.Command.Example;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Xml;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole resource show}: the configuration of a resource. */
 public final class ResourceShowCommand implements ReadingCommand<ResourceDefinition> {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "resource show",
-        "RESOURCE",
-        "Print the configuration of a resource",
-        "A terminal gets a summary. A pipe or a file gets the XML, and standard error"
-            + " then lists each value in effect with its origin. --output-as=summary or xml"
-            + " chooses one.",
-        ImmutableList.of(
-            new Example(
-                "systole resource show web", "prints web's settings, operations and constraints"),
-            new Example("systole resource show web --output-as=xml", "prints its XML")),
-        new Options());
+    return new Usage("resource show", "RESOURCE", "Print the configuration of a resource")
+        .description(
+            "A terminal gets a summary. A pipe or a file gets the XML, and standard error"
+                + " then lists each value in effect with its origin. --output-as=summary or xml"
+                + " chooses one.")
+        .example("web", "prints web's settings, operations and constraints")
+        .example("web --output-as=xml", "prints its XML");
   }
 
   @Override

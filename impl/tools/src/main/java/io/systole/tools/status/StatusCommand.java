@@ -14,6 +14,7 @@ import io.systole.tools.command.LooksBack;
 import io.systole.tools.command.OutputFormat;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import io.systole.tools.report.PastOptions;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -27,8 +28,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 import org.jspecify.annotations.Nullable;
 
 /** {@code systole status}: what runs where. */
@@ -41,24 +40,14 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, LooksB
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "status",
-        "",
-        "Show the nodes and what runs where",
-        "",
-        ImmutableList.of(
-            new Example("systole status", "shows the cluster once"),
-            new Example("systole status --watch", "shows it anew at each change, until Ctrl-C"),
-            new Example("systole status --at 14:05", "shows it as it was then"),
-            new Example("systole status --output-as=xml", "shows it for programs")),
-        new Options()
-            .addOption(OutputFormat.option())
-            .addOption(
-                Option.builder("w")
-                    .longOpt("watch")
-                    .desc("Go on showing the status at each change, until Ctrl-C.")
-                    .get())
-            .addOptions(PastOptions.all()));
+    return new Usage("status", "", "Show the nodes and what runs where")
+        .example("", "shows the cluster once")
+        .example("--watch", "shows it anew at each change, until Ctrl-C")
+        .example("--at 14:05", "shows it as it was then")
+        .example("--output-as=xml", "shows it for programs")
+        .option(OutputFormat.option())
+        .flag('w', "watch", "Go on showing the status at each change, until Ctrl-C.")
+        .options(PastOptions.all());
   }
 
   @Override

@@ -1,32 +1,28 @@
 package io.systole.tools.status;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.status.LocalNode;
 import io.systole.admin.status.UnitStates;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole cluster status}: the systemd units of this node. */
 public final class UnitStatusCommand implements ReadingCommand<LocalNode> {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "cluster status",
-        "",
-        "Show the units of this node",
-        "Runs systemctl status for the units corosync and systole."
-            + " The exit status is 1 unless both are active."
-            + " JSON also has the cluster and the nodes for which this machine is set up.",
-        ImmutableList.of(new Example("systole cluster status", "shows both units")),
-        new Options());
+    return new Usage("cluster status", "", "Show the units of this node")
+        .description(
+            "Runs systemctl status for the units corosync and systole."
+                + " The exit status is 1 unless both are active."
+                + " JSON also has the cluster and the nodes for which this machine is set up.")
+        .example("", "shows both units");
   }
 
   @Override

@@ -4,32 +4,27 @@ import io.systole.admin.AdminException;
 import io.systole.admin.store.StoreAdministration;
 import io.systole.admin.store.StoreStatus;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Confirmation;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Terminal;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
 
 /** {@code systole store accept}. */
 public final class StoreAcceptCommand implements Command {
   @Override
   public Usage usage() {
-    Usage usage =
-        new UsageBuilder("store accept", "", "Let the store go on with a copy that may be old")
-            .description(
-                "For a store that waits for consent. Make sure that the missing nodes are off."
-                    + " Writes that only they have are lost for good. The revision jumps ahead, so"
-                    + " fencing tokens still grow and all clients list again. On a terminal the"
-                    + " command asks first.")
-            .example("--dry-run", "shows the copies in reach")
-            .example("--yes", "accepts the newest of them")
-            .flag("dry-run", "Show the replicas, and change nothing.")
-            .build();
-    usage.options().addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get());
-    return usage;
+    return new Usage("store accept", "", "Let the store go on with a copy that may be old")
+        .description(
+            "For a store that waits for consent. Make sure that the missing nodes are off."
+                + " Writes that only they have are lost for good. The revision jumps ahead, so"
+                + " fencing tokens still grow and all clients list again. On a terminal the"
+                + " command asks first.")
+        .example("--dry-run", "shows the copies in reach")
+        .example("--yes", "accepts the newest of them")
+        .flag("dry-run", "Show the replicas, and change nothing.")
+        .yes();
   }
 
   @Override

@@ -6,33 +6,28 @@ import io.systole.admin.store.StoreStatus;
 import io.systole.setup.backup.BackupArchive;
 import io.systole.setup.backup.SavedStore;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Confirmation;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
 
 /** {@code systole store restore}. */
 public final class StoreRestoreCommand implements Command {
   @Override
   public Usage usage() {
-    Usage usage =
-        new UsageBuilder("store restore", "FILE", "Replace the contents of the store by a snapshot")
-            .description(
-                "Takes a file of systole store snapshot, of etcdctl snapshot save against Systole,"
-                    + " or of systole backup. The whole file is checked first. All replicas get"
-                    + " its keys and leases, also if the store waits for consent. The revision"
-                    + " jumps ahead, so fencing tokens still grow and all clients list again.")
-            .example("store.snapshot --dry-run", "checks the file")
-            .example("store.snapshot --yes", "restores it")
-            .flag("dry-run", "Check the file, and change nothing.")
-            .build();
-    usage.options().addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get());
-    return usage;
+    return new Usage("store restore", "FILE", "Replace the contents of the store by a snapshot")
+        .description(
+            "Takes a file of systole store snapshot, of etcdctl snapshot save against Systole,"
+                + " or of systole backup. The whole file is checked first. All replicas get"
+                + " its keys and leases, also if the store waits for consent. The revision"
+                + " jumps ahead, so fencing tokens still grow and all clients list again.")
+        .example("store.snapshot --dry-run", "checks the file")
+        .example("store.snapshot --yes", "restores it")
+        .flag("dry-run", "Check the file, and change nothing.")
+        .yes();
   }
 
   @Override

@@ -4,10 +4,9 @@ import io.systole.admin.AdminException;
 import io.systole.setup.backup.BackupArchive;
 import io.systole.setup.backup.SavedStore;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
 
@@ -15,15 +14,14 @@ import org.apache.commons.cli.CommandLine;
 public final class StoreSnapshotCommand implements Command {
   @Override
   public Usage usage() {
-    return new UsageBuilder("store snapshot", "FILE", "Save the keys and leases of the store")
+    return new Usage("store snapshot", "FILE", "Save the keys and leases of the store")
         .description(
             "Writes the same file as etcdctl snapshot save, with every write that was acknowledged"
                 + " before. Writes go on meanwhile. The file has mode 0600, and is not encrypted.")
         .example("store.snapshot", "saves the store")
         .example("before.snapshot --local", "saves this node's copy while the store waits")
         .flag("force", "Replace the file if it is there.")
-        .flag("local", "Save this node's copy, which may be old. That needs no quorum.")
-        .build();
+        .flag("local", "Save this node's copy, which may be old. That needs no quorum.");
   }
 
   @Override

@@ -2,25 +2,23 @@ package io.systole.tools.store;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.store.StoreReport;
-import io.systole.tools.command.Command.Usage;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ReadingCommand;
-import io.systole.tools.command.UsageBuilder;
+import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole store status}. */
 public final class StoreStatusCommand implements ReadingCommand<StoreReport> {
   @Override
   public Usage usage() {
-    return new UsageBuilder("store status", "", "Show the replicas of the store and its users")
+    return new Usage("store status", "", "Show the replicas of the store and its users")
         .description(
             "Shows whether this node's replica serves, or why it waits. Each replica has its lag in"
                 + " entries, its revision and its size. The largest applications and the shortest"
                 + " leases follow. The status is 69 while this replica waits, or while its port is"
                 + " closed.")
-        .example("", "shows the store for applications")
-        .build();
+        .example("", "shows the store for applications");
   }
 
   @Override

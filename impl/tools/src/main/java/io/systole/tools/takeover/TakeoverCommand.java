@@ -21,7 +21,7 @@ import io.systole.setup.takeover.TrialResult;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.LongOptions;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Instant;
@@ -33,35 +33,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole takeover}. */
 public final class TakeoverCommand implements Command {
   @Override
-  public Command.Usage usage() {
-    return new Command.Usage(
-        "takeover",
-        "",
-        "Replace Pacemaker on a running cluster, or go back",
-        "Corosync and all resources keep running. Nothing is recovered for"
-            + " about a minute. Run it as root on one node, with ssh to the others."
-            + " If it is interrupted, run it there again, in either direction.",
-        ImmutableList.of(
-            new Command.Example("systole takeover --check", "lists what speaks against it"),
-            new Command.Example("systole takeover --go", "hands the cluster to Systole")),
-        new Options()
-            .addOption(LongOptions.flag("check", "Look and change nothing."))
-            .addOption(LongOptions.flag("go", "Hand the cluster to Systole."))
-            .addOption(LongOptions.flag("back", "Hand the cluster to Pacemaker."))
-            .addOption(
-                LongOptions.flag(
-                    "force",
-                    "Go on although the scheduler would change something, or an agent fails."))
-            .addOption(
-                LongOptions.value(
-                    "try-agents",
-                    "NODE",
-                    "Try this node for a CIB on standard input, as --check does.")));
+  public Usage usage() {
+    return new Usage("takeover", "", "Replace Pacemaker on a running cluster, or go back")
+        .description(
+            "Corosync and all resources keep running. Nothing is recovered for"
+                + " about a minute. Run it as root on one node, with ssh to the others."
+                + " If it is interrupted, run it there again, in either direction.")
+        .example("--check", "lists what speaks against it")
+        .example("--go", "hands the cluster to Systole")
+        .flag("check", "Look and change nothing.")
+        .flag("go", "Hand the cluster to Systole.")
+        .flag("back", "Hand the cluster to Pacemaker.")
+        .flag("force", "Go on although the scheduler would change something, or an agent fails.")
+        .value("try-agents", "NODE", "Try this node for a CIB on standard input, as --check does.");
   }
 
   @Override

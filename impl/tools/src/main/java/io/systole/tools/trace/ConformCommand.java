@@ -1,6 +1,5 @@
 package io.systole.tools.trace;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.conformance.Protocol;
@@ -13,10 +12,10 @@ import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import java.io.IOException;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole trace conform}: whether another program follows a protocol. */
 public final class ConformCommand implements Command {
@@ -24,19 +23,16 @@ public final class ConformCommand implements Command {
   @Override
   public Usage usage() {
     return new Usage(
-        "trace conform",
-        "PROTOCOL PROGRAM [ARGUMENT...]",
-        "Test another implementation of a protocol",
-        "Starts the program, writes one event per line to it, and checks each step that it answers"
-            + " with against the TLA+ specification. PROTOCOL is "
-            + ProtocolNames.ALL
-            + ". Put -- before a program that has options. The status is 0 if all steps are right,"
-            + " and 65 otherwise.",
-        ImmutableList.of(
-            new Example(
-                "systole trace conform election python3 election.py",
-                "tests an election in Python")),
-        new Options());
+            "trace conform",
+            "PROTOCOL PROGRAM [ARGUMENT...]",
+            "Test another implementation of a protocol")
+        .description(
+            "Starts the program, writes one event per line to it, and checks each step that it answers"
+                + " with against the TLA+ specification. PROTOCOL is "
+                + ProtocolNames.ALL
+                + ". Put -- before a program that has options. The status is 0 if all steps are right,"
+                + " and 65 otherwise.")
+        .example("election python3 election.py", "tests an election in Python");
   }
 
   @Override

@@ -7,11 +7,10 @@ import io.systole.posix.PrivateFiles;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole trace diagram}: a trace as a picture. */
 public final class DiagramCommand implements Command {
@@ -21,28 +20,18 @@ public final class DiagramCommand implements Command {
 
   @Override
   public Usage usage() {
-    Options options = Selection.options();
-    options.addOption(
-        Option.builder("o")
-            .longOpt("output")
-            .hasArg()
-            .argName("FILE")
-            .desc("Write the picture there instead of to standard output.")
-            .get());
-    return new Usage(
-        "trace diagram",
-        "FILE...",
-        "Draw traces as a sequence diagram",
-        "The picture is SVG: a line of life for each machine of each node, a row for each step, and"
-            + " an arrow for each message. An event that was refused is hollow. At most "
-            + MAX_STEPS
-            + " steps are drawn; choose them with the options.",
-        ImmutableList.of(
-            new Example("systole trace diagram run.ndjson > run.svg", "draws all steps"),
-            new Example(
-                "systole trace diagram traces --machine Controller --to 300 -o join.svg",
-                "draws how the controllers came together")),
-        options);
+    return new Usage("trace diagram", "FILE...", "Draw traces as a sequence diagram")
+        .description(
+            "The picture is SVG: a line of life for each machine of each node, a row for each step, and"
+                + " an arrow for each message. An event that was refused is hollow. At most "
+                + MAX_STEPS
+                + " steps are drawn; choose them with the options.")
+        .example("run.ndjson > run.svg", "draws all steps")
+        .example(
+            "traces --machine Controller --to 300 -o join.svg",
+            "draws how the controllers came together")
+        .options(Selection.options())
+        .value('o', "output", "FILE", "Write the picture there instead of to standard output.");
   }
 
   @Override

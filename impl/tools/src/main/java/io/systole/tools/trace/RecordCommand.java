@@ -7,8 +7,10 @@ import io.systole.kernel.trace.TraceReader;
 import io.systole.kernel.trace.TraceReport;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.command.Command;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,43 +20,30 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole trace record}: the traces of a running cluster, as one. */
 public final class RecordCommand implements Command {
 
   private static final Option OUTPUT =
-      Option.builder("o")
-          .longOpt("output")
-          .hasArg()
-          .argName("FILE")
-          .desc("The trace to write.")
-          .get();
+      CommandOptions.value('o', "output", "FILE", "The trace to write.");
 
   private static final Option FOR =
-      Option.builder()
-          .longOpt("for")
-          .hasArg()
-          .argName("SECONDS")
-          .desc("Let the cluster go on for so long first.")
-          .get();
+      CommandOptions.value("for", "SECONDS", "Let the cluster go on for so long first.");
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "trace record",
-        "[FOLDER...]",
-        "Record what a running cluster does",
-        "Every process of a node with trace=\"FOLDER\" on <systole> tells all its steps from its"
-            + " start there. This makes one trace of them, up to now, in an order that agrees with"
-            + " the messages. Name the folders of several nodes to have the messages between them"
-            + " in it; without any, it is this node's alone.",
-        ImmutableList.of(
-            new Example("systole trace record -o node.ndjson", "records this node"),
-            new Example(
-                "systole trace record --for 10 -o run.ndjson /var/tmp/n1 /var/tmp/n2",
-                "waits ten seconds and records two nodes")),
-        new Options().addOption(OUTPUT).addOption(FOR));
+    return new Usage("trace record", "[FOLDER...]", "Record what a running cluster does")
+        .description(
+            "Every process of a node with trace=\"FOLDER\" on <systole> tells all its steps from its"
+                + " start there. This makes one trace of them, up to now, in an order that agrees with"
+                + " the messages. Name the folders of several nodes to have the messages between them"
+                + " in it; without any, it is this node's alone.")
+        .example("-o node.ndjson", "records this node")
+        .example(
+            "--for 10 -o run.ndjson /var/tmp/n1 /var/tmp/n2",
+            "waits ten seconds and records two nodes")
+        .option(OUTPUT)
+        .option(FOR);
   }
 
   @Override

@@ -1,55 +1,48 @@
 package io.systole.tools.trace;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.kernel.trace.Canonical;
 import io.systole.kernel.trace.Json;
 import io.systole.kernel.trace.StateChange;
 import io.systole.tools.command.Command;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole trace replay}: a trace step by step, with what changed. */
 public final class ReplayCommand implements Command {
 
   private static final Option STATE =
-      Option.builder().longOpt("state").desc("Show the whole state after each step.").get();
+      CommandOptions.flag("state", "Show the whole state after each step.");
 
-  private static final Option WHOLE =
-      Option.builder().longOpt("whole").desc("Do not shorten long values.").get();
+  private static final Option WHOLE = CommandOptions.flag("whole", "Do not shorten long values.");
 
   /** Longer text is cut, unless the full output is requested. */
   private static final int LONGEST = 160;
 
   @Override
   public Usage usage() {
-    Options options = Selection.options();
-    options.addOption(STATE);
-    options.addOption(WHOLE);
-    return new Usage(
-        "trace replay",
-        "FILE...",
-        "Show traces step by step",
-        "For each step: who took it, the event with its arguments and cause, which parts of the"
-            + " state changed, and what the world was asked for. Several files, or a folder, are"
-            + " put into one order that agrees with the messages.",
-        ImmutableList.of(
-            new Example("systole trace replay run.ndjson", "shows all steps"),
-            new Example(
-                "systole trace replay traces --node node1 --machine Controller",
-                "shows what one node's controller did"),
-            new Example(
-                "systole trace replay run.ndjson --from 40 --to 40 --state --whole",
-                "shows one step with all that is known of it")),
-        options);
+    return new Usage("trace replay", "FILE...", "Show traces step by step")
+        .description(
+            "For each step: who took it, the event with its arguments and cause, which parts of the"
+                + " state changed, and what the world was asked for. Several files, or a folder, are"
+                + " put into one order that agrees with the messages.")
+        .example("run.ndjson", "shows all steps")
+        .example("traces --node node1 --machine Controller", "shows what one node's controller did")
+        .example(
+            "run.ndjson --from 40 --to 40 --state --whole",
+            "shows one step with all that is known of it")
+        .options(Selection.options())
+        .option(STATE)
+        .option(WHOLE);
   }
 
   @Override

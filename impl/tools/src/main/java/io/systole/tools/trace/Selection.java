@@ -5,6 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.kernel.trace.TraceReader;
 import io.systole.kernel.trace.TraceReport;
+import io.systole.tools.command.CommandOptions;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
@@ -22,7 +23,7 @@ record Selection(String node, String machine, long from, long to) {
   }
 
   private static Option option(String name, String argument, String description) {
-    return Option.builder().longOpt(name).hasArg().argName(argument).desc(description).get();
+    return CommandOptions.value(name, argument, description);
   }
 
   static Selection of(CommandLine line) throws AdminException {

@@ -14,11 +14,13 @@ import io.systole.kernel.trace.JsonException;
 import io.systole.kernel.trace.TraceProblem;
 import io.systole.kernel.trace.TraceReader;
 import io.systole.kernel.trace.TraceReport;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.OutputFormat;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,16 +34,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole trace validate}: whether a trace is one that a run has written. */
 public final class ValidateCommand implements ReadingCommand<ValidateCommand.Verdicts> {
 
   private static final Option TOGETHER =
-      Option.builder()
-          .longOpt("together")
-          .desc("Take all files for traces of one run, so that messages between them are checked.")
-          .get();
+      CommandOptions.flag(
+          "together",
+          "Take all files for traces of one run, so that messages between them are checked.");
 
   private static final Option SPEC =
       Option.builder()
@@ -57,24 +57,21 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "trace validate",
-        "FILE...",
-        "Check traces",
-        "A trace is refused if it is empty, cut, or changed: each machine's steps have to be a"
-            + " chain of states, each state has to have its digest, a refused event has to leave"
-            + " all as it was, and each message has to have been sent once, before it was"
-            + " received. A folder stands for the files in it that end in .ndjson. The status is"
-            + " 0 if nothing is wrong, and 65 otherwise.",
-        ImmutableList.of(
-            new Example("systole trace validate run.ndjson", "checks one trace"),
-            new Example(
-                "systole trace validate --spec=fencing run.ndjson",
-                "also checks what the fencers did against their specification"),
-            new Example(
-                "systole trace validate --together /var/lib/systole/traces",
-                "checks the traces of all processes as one")),
-        new Options().addOption(TOGETHER).addOption(SPEC).addOption(OutputFormat.option()));
+    return new Usage("trace validate", "FILE...", "Check traces")
+        .description(
+            "A trace is refused if it is empty, cut, or changed: each machine's steps have to be a"
+                + " chain of states, each state has to have its digest, a refused event has to leave"
+                + " all as it was, and each message has to have been sent once, before it was"
+                + " received. A folder stands for the files in it that end in .ndjson. The status is"
+                + " 0 if nothing is wrong, and 65 otherwise.")
+        .example("run.ndjson", "checks one trace")
+        .example(
+            "--spec=fencing run.ndjson",
+            "also checks what the fencers did against their specification")
+        .example("--together /var/lib/systole/traces", "checks the traces of all processes as one")
+        .option(TOGETHER)
+        .option(SPEC)
+        .option(OutputFormat.option());
   }
 
   /** The results of all traces. */

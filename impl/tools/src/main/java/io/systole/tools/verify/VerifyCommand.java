@@ -1,45 +1,40 @@
 package io.systole.tools.verify;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.verify.Verdict;
 import io.systole.admin.verify.Verdicts;
 import io.systole.cib.Finding;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.OutputFormat;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole verify}: whether configurations in files can be used. */
 public final class VerifyCommand implements ReadingCommand<Verdicts> {
 
   private static final Option SCHEMA_ONLY =
-      Option.builder()
-          .longOpt("schema-only")
-          .desc("Check the form alone, and not whether what it says can work.")
-          .get();
+      CommandOptions.flag(
+          "schema-only", "Check the form alone, and not whether what it says can work.");
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "verify",
-        "FILE...",
-        "Check configurations in files",
-        "Each file is checked by the schema that its validate-with asks for, and then for what no"
-            + " schema can say. FILE may be - for standard input. The status is 0 if no file has"
-            + " an error; warnings do not change it.",
-        ImmutableList.of(
-            new Example("systole verify cib.xml", "checks one file"),
-            new Example(
-                "systole verify --schema-only --output-as=xml *.xml",
-                "checks the form of many, for a program to read")),
-        new Options().addOption(SCHEMA_ONLY).addOption(OutputFormat.option()));
+    return new Usage("verify", "FILE...", "Check configurations in files")
+        .description(
+            "Each file is checked by the schema that its validate-with asks for, and then for what no"
+                + " schema can say. FILE may be - for standard input. The status is 0 if no file has"
+                + " an error; warnings do not change it.")
+        .example("cib.xml", "checks one file")
+        .example(
+            "--schema-only --output-as=xml *.xml", "checks the form of many, for a program to read")
+        .option(SCHEMA_ONLY)
+        .option(OutputFormat.option());
   }
 
   @Override

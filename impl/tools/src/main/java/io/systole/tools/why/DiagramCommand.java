@@ -8,12 +8,12 @@ import io.systole.admin.status.ResourceGraph;
 import io.systole.scheduler.Origin;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole diagram}: resources, constraints and nodes as a picture. */
 public final class DiagramCommand implements ReadingCommand<ResourceGraph> {
@@ -21,16 +21,13 @@ public final class DiagramCommand implements ReadingCommand<ResourceGraph> {
   @Override
   public Usage usage() {
     return new Usage(
-        "diagram",
-        "[RESOURCE]",
-        "Draw resources, their constraints and where they run",
-        "Prints a picture as SVG. With RESOURCE it has only that resource, all that it depends on,"
-            + " and all that depends on it. Nothing is changed.",
-        ImmutableList.of(
-            new Example("systole diagram > cluster.svg", "draws the running cluster"),
-            new Example(
-                "systole diagram web --cib saved.xml > web.svg", "draws a part of a saved CIB")),
-        new Options().addOption(WhyCommand.CIB));
+            "diagram", "[RESOURCE]", "Draw resources, their constraints and where they run")
+        .description(
+            "Prints a picture as SVG. With RESOURCE it has only that resource, all that it depends on,"
+                + " and all that depends on it. Nothing is changed.")
+        .example("> cluster.svg", "draws the running cluster")
+        .example("web --cib saved.xml > web.svg", "draws a part of a saved CIB")
+        .option(WhyCommand.CIB);
   }
 
   @Override

@@ -5,16 +5,16 @@ import io.systole.admin.past.PastReasons;
 import io.systole.admin.snapshots.Source;
 import io.systole.admin.timeline.EventTexts;
 import io.systole.kernel.PlainText;
-import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import io.systole.tools.report.PastOptions;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole why RESOURCE --at TIME}. */
-record PastWhyCommand(Command.Usage usage) implements ReadingCommand<PastReasons> {
+record PastWhyCommand(Usage usage) implements ReadingCommand<PastReasons> {
 
   @Override
   public Class<PastReasons> result() {

@@ -1,6 +1,5 @@
 package io.systole.tools.why;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.Forecast;
 import io.systole.admin.cib.SavedCib;
@@ -15,43 +14,34 @@ import io.systole.tools.cib.CibCommands;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.PictureFile;
 import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole plan --with FILE}: what a change to the CIB would do, before it is made. */
 public final class PlanCommand implements ReadingCommand<PlanPreview> {
 
   @Override
   public Usage usage() {
-    Options options = new Options().addOption(WhyCommand.CIB);
-    options.addOption(PictureFile.option("Draw the operations and their order there, as SVG."));
-    options.addOption(
-        Option.builder()
-            .longOpt("with")
-            .hasArg()
-            .argName("FILE")
-            .desc(
-                "The change: an element that is merged into its section as by cib modify, or a"
-                    + " <change> around edits (create, modify, replace, delete).")
-            .get());
-    return new Usage(
-        "plan",
-        "",
-        "Show what a change to the configuration would do",
-        "Applies the change to a copy of the CIB, plans for both, and shows what would be done on"
-            + " account of the change, and what has to be done in any case. Without --with it shows"
-            + " what the cluster is about to do. Nothing is changed.",
-        ImmutableList.of(
-            new Example("systole plan --with change.xml", "shows what change.xml would do"),
-            new Example(
-                "echo '<rsc_location id=\"l1\" rsc=\"web\" node=\"n2\" score=\"50\"/>'"
-                    + " | systole plan --with -",
-                "shows what a location constraint would do")),
-        options);
+    return new Usage("plan", "", "Show what a change to the configuration would do")
+        .description(
+            "Applies the change to a copy of the CIB, plans for both, and shows what would be done on"
+                + " account of the change, and what has to be done in any case. Without --with it shows"
+                + " what the cluster is about to do. Nothing is changed.")
+        .example("--with change.xml", "shows what change.xml would do")
+        .exampleLine(
+            "echo '<rsc_location id=\"l1\" rsc=\"web\" node=\"n2\" score=\"50\"/>'"
+                + " | systole plan --with -",
+            "shows what a location constraint would do")
+        .option(WhyCommand.CIB)
+        .option(PictureFile.option("Draw the operations and their order there, as SVG."))
+        .value(
+            "with",
+            "FILE",
+            "The change: an element that is merged into its section as by cib modify, or a"
+                + " <change> around edits (create, modify, replace, delete).");
   }
 
   @Override

@@ -1,16 +1,17 @@
 package io.systole.tools.why;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.problems.StatusReport;
 import io.systole.admin.view.CibView;
 import io.systole.admin.why.Reasons;
 import io.systole.scheduler.Origin;
+import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.LooksBack;
 import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import io.systole.tools.report.PastOptions;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
@@ -18,37 +19,30 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole why RESOURCE [on NODE]}: why a resource is where it is, or is not. */
 public final class WhyCommand implements ReadingCommand<Reasons>, LooksBack {
 
   static final Option CIB =
-      Option.builder()
-          .longOpt("cib")
-          .hasArg()
-          .argName("FILE")
-          .desc("Take the CIB of a file (- for standard input) instead of the cluster's.")
-          .get();
+      CommandOptions.value(
+          "cib", "FILE", "Take the CIB of a file (- for standard input) instead of the cluster's.");
 
   @Override
   public Usage usage() {
     return new Usage(
-        "why",
-        "RESOURCE [on NODE] | NODE",
-        "Explain why a resource is where it is, or is not",
-        "Answers from the same decisions that the cluster makes: what becomes of the resource, why"
-            + " it is (not) on a node, how the nodes score and what each score is made of, and"
-            + " which elements of the configuration decided. Of a node it explains why it is"
-            + " treated as it is. Nothing is changed.",
-        ImmutableList.of(
-            new Example("systole why web", "explains why web is where it is"),
-            new Example("systole why web on node2", "explains why web is, or is not, on node2"),
-            new Example("systole why node2", "explains why node2 is, or is not, to be fenced"),
-            new Example(
-                "systole why web --at 14:05", "explains where web was then, and its last move"),
-            new Example("systole why web --cib saved.xml", "asks about a saved CIB")),
-        new Options().addOption(CIB).addOptions(PastOptions.all()));
+            "why", "RESOURCE [on NODE] | NODE", "Explain why a resource is where it is, or is not")
+        .description(
+            "Answers from the same decisions that the cluster makes: what becomes of the resource, why"
+                + " it is (not) on a node, how the nodes score and what each score is made of, and"
+                + " which elements of the configuration decided. Of a node it explains why it is"
+                + " treated as it is. Nothing is changed.")
+        .example("web", "explains why web is where it is")
+        .example("web on node2", "explains why web is, or is not, on node2")
+        .example("node2", "explains why node2 is, or is not, to be fenced")
+        .example("web --at 14:05", "explains where web was then, and its last move")
+        .example("web --cib saved.xml", "asks about a saved CIB")
+        .option(CIB)
+        .options(PastOptions.all());
   }
 
   @Override
