@@ -13,8 +13,8 @@ import io.systole.admin.cib.CibFragments;
 import io.systole.admin.cib.Running;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.Hiccups;
-import io.systole.cib.CibEditCodec;
 import io.systole.cib.FailCountKey;
+import io.systole.cib.edit.CibEditCodec;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Score;
 import io.systole.kernel.OcfResult;
@@ -261,8 +261,8 @@ public final class Cleanup {
         .filter(
             entry -> entry.status() != OperationRecord.PENDING && entry.rc() != entry.targetRc())
         .filter(entry -> !entry.isProbe() || !FOUND.contains(entry.rc()))
-        .anyMatch(
-            entry -> isMeant(FailCountKey.of(history.id(), entry.task(), entry.intervalMillis())));
+        .anyMatch(entry ->
+            isMeant(FailCountKey.of(history.id(), entry.operation(), entry.intervalMillis())));
   }
 
   private boolean isMeant(FailCountKey key) {

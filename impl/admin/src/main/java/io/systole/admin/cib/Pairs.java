@@ -2,7 +2,7 @@ package io.systole.admin.cib;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.Session;
 import io.systole.admin.access.Wait;
 import io.systole.admin.progress.Progress;
-import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.HashMap;

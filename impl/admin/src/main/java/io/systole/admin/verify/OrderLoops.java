@@ -9,10 +9,10 @@ import com.google.common.graph.MutableGraph;
 import io.systole.admin.cib.SavedCib;
 import io.systole.cib.Finding;
 import io.systole.cib.options.ResourceOption;
-import io.systole.scheduler.Origin;
 import io.systole.scheduler.preferences.OrderConstraint;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Origin;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.util.ArrayDeque;
@@ -113,7 +113,7 @@ public final class OrderLoops {
 
   private static Point point(OrderConstraint.End side, boolean end) {
     Resource resource = side.resource();
-    return new Point(resource == null ? "" : resource.configId(), side.task(), end);
+    return new Point(resource == null ? "" : resource.configId(), side.operation(), end);
   }
 
   private static Point begin(Resource resource, String task) {

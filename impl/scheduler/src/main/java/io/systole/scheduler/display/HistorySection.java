@@ -1,7 +1,9 @@
 package io.systole.scheduler.display;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.cib.NodeState;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -61,11 +63,7 @@ final class HistorySection {
   }
 
   private List<Element> states() {
-    return view.cluster()
-        .cib()
-        .child("status")
-        .map(status -> List.<Element>copyOf(status.children("node_state")))
-        .orElse(List.of());
+    return NodeState.all(view.cluster().cib()).stream().map(NodeState::element).toList();
   }
 
   /** The node that a state is of, if it is online and shown. */
@@ -111,8 +109,7 @@ final class HistorySection {
   private static List<HistoryEntry> entries(Element history) {
     return history.children("lrm_rsc_op").stream()
         .map(HistoryEntry::of)
-        .filter(
-            e -> !e.task().equals("notify") && !(e.isProbe() && e.rc() == OcfResult.NOT_RUNNING))
+        .filter(e -> e.task() != Task.NOTIFY && !(e.isProbe() && e.rc() == OcfResult.NOT_RUNNING))
         .sorted(HistoryEntry::compareAge)
         .toList();
   }
@@ -133,7 +130,7 @@ final class HistorySection {
   }
 
   private static String task(HistoryEntry entry) {
-    return entry.isProbe() ? "probe" : entry.task();
+    return entry.isProbe() ? "probe" : entry.operation();
   }
 
   private String line(HistoryEntry entry) {

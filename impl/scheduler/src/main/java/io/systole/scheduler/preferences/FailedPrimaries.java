@@ -5,12 +5,13 @@ import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.PrimaryHold;
 import io.systole.cib.options.ResourceOption;
-import io.systole.cib.resources.PrimaryHold;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
@@ -109,8 +110,8 @@ public final class FailedPrimaries {
         && history.entries().stream()
             .filter(HistoryEntry::isLastFailure)
             .anyMatch(entry ->
-                entry.task().equals("promote")
-                    || entry.task().equals("demote")
+                entry.task() == Task.PROMOTE
+                    || entry.task() == Task.DEMOTE
                     || entry.targetRc() == OcfResult.PROMOTED
                     || entry.rc() == OcfResult.PROMOTED_FAILED);
   }
@@ -172,17 +173,13 @@ public final class FailedPrimaries {
 
   /** A failed call shows no other role. */
   private static boolean showsPromoted(OperationRecord call) {
-    return call.operation().equals("promote")
+    return call.task() == Task.PROMOTE
         || !call.isDone()
         || OcfResult.withoutDegradation(call.rc()) != OcfResult.OK;
   }
 
   private Optional<NodeState> state(Node node) {
-    return cluster.cib().child("status").stream()
-        .flatMap(status -> status.children("node_state").stream())
-        .filter(one -> NodeName.same(one.attribute("uname", ""), node.name()))
-        .findFirst()
-        .map(NodeState::new);
+    return NodeState.of(cluster.cib(), node.name());
   }
 
   /** The scheduler skips the histories of some nodes, and those that only show an absence. */

@@ -3,8 +3,10 @@ package io.systole.scheduler.state;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.FailCountKey;
+import io.systole.cib.NodeState;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Values;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -108,7 +110,7 @@ public final class FailureAges {
    */
   public FailureAges updated(Element cib, long nowSeconds, Duration newElapsed) {
     Update update = new Update(nowSeconds, newElapsed);
-    cib.child("status").ifPresent(status -> status.children("node_state").forEach(update::node));
+    NodeState.all(cib).forEach(update::node);
     return new FailureAges(update.found, newElapsed);
   }
 
@@ -129,12 +131,12 @@ public final class FailureAges {
       this.now = now;
     }
 
-    void node(Element state) {
+    void node(NodeState node) {
+      Element state = node.element();
       state
           .at("lrm", "lrm_resources")
           .ifPresent(all -> all.children().forEach(history -> history(state.id(), history)));
-      state.child("transient_attributes").stream()
-          .flatMap(all -> all.children().stream())
+      node.transientSets()
           .flatMap(set -> set.children().stream())
           .filter(pair -> FailCountKey.ofTime(pair.attribute("name", "")).isPresent())
           .forEach(pair -> attribute(date(state.id(), pair.attribute("value", ""))));
@@ -180,7 +182,7 @@ public final class FailureAges {
         && entries.stream()
             .noneMatch(later ->
                 later.callId() > failure.callId()
-                    && !later.operation().equals("monitor")
+                    && later.task() != Task.MONITOR
                     && later.isAsExpected());
   }
 }

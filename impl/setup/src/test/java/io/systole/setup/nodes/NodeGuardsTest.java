@@ -23,7 +23,7 @@ import io.systole.admin.cib.Running;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.view.CibView;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;

@@ -5,7 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.pictures.ClusterDiagram;
 import io.systole.admin.status.ResourceGraph;
-import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.Origin;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Usage;

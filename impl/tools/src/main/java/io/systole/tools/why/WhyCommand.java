@@ -5,7 +5,7 @@ import io.systole.admin.cib.SavedCib;
 import io.systole.admin.problems.StatusReport;
 import io.systole.admin.view.CibView;
 import io.systole.admin.why.Reasons;
-import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.Origin;
 import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
