@@ -4,7 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.cib.Pairs;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;

@@ -1,14 +1,17 @@
 package io.systole.tools.metrics;
 
+import com.google.common.base.Preconditions;
 import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.Uninterruptibles;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.metrics.Metrics;
 import io.systole.admin.metrics.NodeMetrics;
-import io.systole.posix.Threads;
+import io.systole.console.api.MetricsRoute;
+import io.systole.console.http.HttpListener;
+import io.systole.console.http.Incoming;
+import io.systole.console.http.Limits;
+import io.systole.console.http.Response;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.JsonOutput;
@@ -17,16 +20,13 @@ import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Usage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole metrics}: prints or serves them. No daemon shares a process with the port. */
-@SuppressForbidden("java.base has no HTTP server; jdk.httpserver exports this one")
 public final class MetricsCommand implements ReadingCommand<Metrics> {
   private static final int PORT = 9664;
-  private static final int MAX_CONNECTIONS = 32;
-  private static final int MAX_REQUEST_SECONDS = 10;
 
   @Override
   public Usage usage() {
@@ -69,29 +69,21 @@ public final class MetricsCommand implements ReadingCommand<Metrics> {
     try (NodeMetrics metrics = new NodeMetrics(context)) {
       // The first scrape begins to count the availability.
       Metrics _ = metrics.scrape();
-      HttpServer server = serve(line.getOptionValue("listen"), metrics);
-      context.terminal().line("serving on port " + server.getAddress().getPort());
+      HttpListener server = listen(line.getOptionValue("listen"));
+      server.serve(request -> answer(request, metrics));
+      context.terminal().line("serving on port " + server.port());
       context.terminal().out().flush();
       Uninterruptibles.awaitUninterruptibly(new CountDownLatch(1));
       return ExitCode.OK;
     }
   }
 
-  private static HttpServer serve(String address, NodeMetrics metrics) throws AdminException {
-    System.setProperty("jdk.httpserver.maxConnections", Integer.toString(MAX_CONNECTIONS));
-    System.setProperty("sun.net.httpserver.maxReqTime", Integer.toString(MAX_REQUEST_SECONDS));
-    System.setProperty("sun.net.httpserver.maxRspTime", Integer.toString(6 * MAX_REQUEST_SECONDS));
+  private static HttpListener listen(String address) throws AdminException {
     try {
-      HostAndPort place = HostAndPort.fromString(address).withDefaultPort(PORT);
-      HttpServer server =
-          HttpServer.create(
-              new InetSocketAddress(place.getHost(), place.getPort()),
-              MAX_CONNECTIONS,
-              "/metrics",
-              exchange -> answer(exchange, metrics.scrape().text()));
-      server.setExecutor(Threads.pool("scrape", 1));
-      server.start();
-      return server;
+      HostAndPort named = HostAndPort.fromString(address).withDefaultPort(PORT);
+      InetSocketAddress place = new InetSocketAddress(named.getHost(), named.getPort());
+      Preconditions.checkArgument(!place.isUnresolved(), "Unresolved address");
+      return new HttpListener(place, Optional.empty(), Limits.PATIENCE);
     } catch (IOException | IllegalArgumentException e) {
       throw new AdminException(
           Kind.UNAVAILABLE,
@@ -100,12 +92,9 @@ public final class MetricsCommand implements ReadingCommand<Metrics> {
     }
   }
 
-  private static void answer(HttpExchange exchange, String text) throws IOException {
-    try (exchange) {
-      byte[] body = text.getBytes(StandardCharsets.UTF_8);
-      exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
-      exchange.sendResponseHeaders(200, body.length);
-      exchange.getResponseBody().write(body);
-    }
+  private static Response answer(Incoming request, NodeMetrics metrics) {
+    return request.path().startsWith(MetricsRoute.PATH)
+        ? Response.of("text/plain; version=0.0.4", metrics.scrape().text())
+        : Response.html("<h1>404 Not Found</h1>No context found for request").withStatus(404);
   }
 }
