@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.cib.CibFragments;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.cib.configuration.TemporaryChanges;
+import io.systole.cib.options.NvPair;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -69,11 +70,7 @@ public record AttributeHome(
         node.id(),
         utilization ? "utilization" : "instance_attributes",
         STATUS + "-" + node.id(),
-        cib.child(STATUS).stream()
-            .flatMap(status -> status.children("node_state").stream())
-            .filter(state -> state.id().equals(node.id()))
-            .flatMap(state -> state.children("transient_attributes").stream())
-            .findFirst(),
+        CibFragments.transientSections(cib, node.id()).findFirst(),
         only);
   }
 
@@ -106,7 +103,7 @@ public record AttributeHome(
     return holder.stream()
         .flatMap(h -> h.children(sets).stream())
         .filter(meantSet.and(set -> onlySet.isEmpty() || set.id().equals(onlySet)))
-        .flatMap(set -> set.children("nvpair").stream())
+        .flatMap(set -> set.children(NvPair.TAG).stream())
         .filter(meant)
         .collect(ImmutableList.toImmutableList());
   }
@@ -122,15 +119,7 @@ public record AttributeHome(
             .findFirst()
             .orElse(standardSet);
     String set = onlySet.isEmpty() ? first : onlySet;
-    Element pair =
-        Element.of(
-            "nvpair",
-            "id",
-            id == null ? CibFragments.pairId(set, name) : id,
-            "name",
-            name,
-            "value",
-            value);
+    Element pair = NvPair.of(id == null ? CibFragments.pairId(set, name) : id, name, value);
     Element made = Element.of(sets, "id", set).plus(pair);
     String section = scope.equals("nodes") ? "nodes" : scope;
     Element fragment =

@@ -6,6 +6,7 @@ import io.systole.admin.agents.AgentCatalog;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.values.Values;
 import io.systole.kernel.AgentName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
@@ -79,7 +80,7 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
         continue;
       }
       Map<Long, String> operations = new TreeMap<>();
-      if (task.matches("start|stop")) {
+      if (Task.of(task) == Task.START || Task.of(task) == Task.STOP) {
         operations.put(0L, task);
       }
       resource.operations().stream()

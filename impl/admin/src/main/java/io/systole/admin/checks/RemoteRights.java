@@ -9,8 +9,10 @@ import io.systole.admin.edits.AssignRoles;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.CibSection;
+import io.systole.cib.NodeState;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.NvPair;
 import io.systole.kernel.AgentName;
 import io.systole.node.access.SystemGroups;
 import io.systole.posix.Memberships;
@@ -187,10 +189,10 @@ public final class RemoteRights {
   }
 
   private static Permission permission(Need need, String node, String resource) {
-    Element state = Element.of("node_state", "uname", node);
+    Element state = Element.of(NodeState.TAG, "uname", node);
     Element status = Element.of("status");
     Element configuration = Element.of("configuration");
-    Element pair = Element.of("nvpair", "name", resource + "_any");
+    Element pair = Element.of(NvPair.TAG, "name", resource + "_any");
     Element set = Element.of("instance_attributes").plus(pair);
     return switch (need) {
       case READ -> new Permission(false, "/cib", status.plus(state));

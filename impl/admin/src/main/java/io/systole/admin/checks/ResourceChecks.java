@@ -5,6 +5,7 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
 import io.systole.cluster.corosync.CorosyncConf;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
@@ -79,7 +80,8 @@ record ResourceChecks(ClusterState cluster, Findings out) {
   private void monitors(Resource resource) {
     List<Operation> monitors =
         resource.operations().stream()
-            .filter(op -> op.name().equals("monitor") && op.enabled() && op.intervalMillis() > 0)
+            .filter(
+                op -> Task.of(op.name()) == Task.MONITOR && op.enabled() && op.intervalMillis() > 0)
             .toList();
     long intervals = monitors.stream().map(Operation::intervalMillis).distinct().count();
     boolean roles = resource.top().promotable();

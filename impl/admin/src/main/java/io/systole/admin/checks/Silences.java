@@ -5,6 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.checks.CheckResults.Finding;
 import io.systole.admin.checks.CheckResults.Scope;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.rules.Dates;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
@@ -32,7 +33,7 @@ public final class Silences {
           "a silence needs an end and a reason", "Add --until 2027-01-31 --reason TEXT.");
     }
     String value = Instant.ofEpochSecond(until.getAsLong()) + " " + reason;
-    Element pair = Element.of("nvpair", "id", PREFIX + id, "name", PREFIX + id, "value", value);
+    Element pair = NvPair.of(PREFIX + id, PREFIX + id, value);
     session
         .cib()
         .modify(

@@ -5,11 +5,13 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
+import io.systole.cib.NodeState;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.edit.CibEdits;
 import io.systole.cib.edit.EditResult;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.xpath.CibXPath;
 import io.systole.kernel.NodeName;
@@ -75,13 +77,10 @@ public final class CibFragments {
 
   /** Whether a node has an attribute that lasts until it leaves, and counts more than others. */
   public static boolean isSetUntilReboot(Element cib, String nodeId, String attribute) {
-    return cib.at("status").stream()
-        .flatMap(status -> status.children("node_state").stream())
-        .filter(state -> state.id().equals(nodeId))
-        .flatMap(state -> state.children("transient_attributes").stream())
+    return transientSections(cib, nodeId)
         .flatMap(Element::descendants)
         .anyMatch(
-            element -> element.is("nvpair") && element.attribute("name", "").equals(attribute));
+            element -> element.is(NvPair.TAG) && element.attribute("name", "").equals(attribute));
   }
 
   /** All location constraints of a CIB. */
@@ -121,21 +120,20 @@ public final class CibFragments {
   public static Element attribute(Element owner, String setName, String name, String value) {
     ImmutableList<Element> sets = owner.children(setName);
     for (Element set : sets) {
-      for (Element pair : set.children("nvpair")) {
-        if (pair.attribute("name", "").equals(name)) {
-          return bare(set).plus(pair(pair.id(), name, value));
-        }
+      Optional<NvPair> pair = NvPair.named(set, name);
+      if (pair.isPresent()) {
+        return bare(set).plus(NvPair.of(pair.get().element().id(), name, value));
       }
     }
     String setId = sets.isEmpty() ? owner.id() + "-" + setName : sets.getFirst().id();
-    return Element.of(setName, "id", setId).plus(pair(pairId(setId, name), name, value));
+    return Element.of(setName, "id", setId).plus(NvPair.of(pairId(setId, name), name, value));
   }
 
   /** The element that holds a name and value in a set of {@code owner}, if there is one. */
   public static Optional<Element> pair(Element owner, String setName, String name) {
     return owner.children(setName).stream()
-        .flatMap(set -> set.children("nvpair").stream())
-        .filter(pair -> pair.attribute("name", "").equals(name))
+        .flatMap(set -> NvPair.named(set, name).stream())
+        .map(NvPair::element)
         .findFirst();
   }
 
@@ -155,12 +153,7 @@ public final class CibFragments {
     }
     String id = node(cib, node).map(Element::id).orElse(node);
     Element known =
-        cib.at("status").stream()
-            .flatMap(status -> status.children("node_state").stream())
-            .filter(state -> state.id().equals(id))
-            .flatMap(state -> state.children("transient_attributes").stream())
-            .findFirst()
-            .orElse(Element.of("transient_attributes", "id", id));
+        transientSections(cib, id).findFirst().orElse(Element.of("transient_attributes", "id", id));
     Element set =
         attribute(
             known.plus(Element.of(kind, "id", UtilizationAttributes.setId(id, attribute))),
@@ -168,11 +161,15 @@ public final class CibFragments {
             name,
             value.get());
     return Element.of("modify", "section", "status", "create", "true")
-        .plus(Element.of("node_state", "id", id, "uname", node).plus(bare(known).plus(set)));
+        .plus(Element.of(NodeState.TAG, "id", id, "uname", node).plus(bare(known).plus(set)));
   }
 
-  private static Element pair(String id, String name, String value) {
-    return Element.of("nvpair", "id", id, "name", name, "value", value);
+  /** The {@code <transient_attributes>} of the node with this id. */
+  public static Stream<Element> transientSections(Element cib, String nodeId) {
+    return NodeState.all(cib).stream()
+        .map(NodeState::element)
+        .filter(state -> state.id().equals(nodeId))
+        .flatMap(state -> state.children(NodeState.TRANSIENT).stream());
   }
 
   private static Element resources(Element cib) {

@@ -2,6 +2,7 @@ package io.systole.admin.cib;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.options.SetKind;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
@@ -43,7 +44,7 @@ public final class Pairs {
     Map<String, String> values = new LinkedHashMap<>();
     owner.children(kind.tag()).stream()
         .filter(CibFragments::isPlainSet)
-        .flatMap(set -> set.children("nvpair").stream())
+        .flatMap(set -> set.children(NvPair.TAG).stream())
         .filter(pair -> pair.has("name"))
         .forEach(
             pair -> values.putIfAbsent(pair.attribute("name", ""), pair.attribute("value", "")));

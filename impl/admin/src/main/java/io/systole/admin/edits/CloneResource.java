@@ -5,6 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.agents.NewResource;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.options.SetKind;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Role;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ public record CloneResource(
   static void makePromotable(Map<String, String> meta, List<NewResource> agents)
       throws AdminException {
     if (!agents.isEmpty()
-        && agents.stream().noneMatch(one -> one.metadata().hasAction("promote"))) {
+        && agents.stream().noneMatch(one -> one.metadata().hasAction(Task.PROMOTE.word()))) {
       throw AdminException.usage(
           agents.getFirst().agent() + " cannot promote",
           "Leave out --promotable, and use --clone with 'resource create'.");
@@ -68,7 +69,8 @@ public record CloneResource(
     meta.put("promotable", "true");
     meta.putIfAbsent(
         "notify",
-        Boolean.toString(agents.stream().anyMatch(one -> one.metadata().hasAction("notify"))));
+        Boolean.toString(
+            agents.stream().anyMatch(one -> one.metadata().hasAction(Task.NOTIFY.word()))));
   }
 
   /** A monitor without a role does not run on the promoted instance. */
@@ -83,7 +85,7 @@ public record CloneResource(
     }
     List<Element> monitors =
         OperationSettings.all(resource).stream()
-            .filter(op -> op.attribute("name", "").equals("monitor"))
+            .filter(op -> Task.of(op.attribute("name", "")) == Task.MONITOR)
             .toList();
     if (monitors.size() != 1
         || Role.parse(monitors.getFirst().attribute("role", ""))

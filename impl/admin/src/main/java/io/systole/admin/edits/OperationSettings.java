@@ -20,6 +20,7 @@ import io.systole.cib.options.OperationOption;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.options.SetKind;
 import io.systole.cib.values.Values;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Role;
 import io.systole.xml.Element;
 import java.util.List;
@@ -137,7 +138,7 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
             "name",
             name,
             "interval",
-            name.equals("monitor") ? DEFAULT_INTERVAL : "0s");
+            Task.of(name) == Task.MONITOR ? DEFAULT_INTERVAL : "0s");
     return withAll(
         primitive, Stream.concat(all(primitive).stream(), Stream.of(written(draft, op))).toList());
   }

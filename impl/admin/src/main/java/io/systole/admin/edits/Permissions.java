@@ -11,6 +11,7 @@ import io.systole.cib.acl.AccessTree;
 import io.systole.cib.acl.AccessTree.Access;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.options.OptionScope;
 import io.systole.xml.Element;
 import java.util.HashMap;
@@ -122,7 +123,7 @@ final class Permissions {
   static boolean hideFromSomebody(Draft draft, Element part) throws AdminException {
     Set<String> ids =
         part.descendants()
-            .filter(one -> one.is("nvpair"))
+            .filter(one -> one.is(NvPair.TAG))
             .map(Element::id)
             .collect(toImmutableSet());
     return users(draft.original()).values().stream()
@@ -152,7 +153,7 @@ final class Permissions {
   /** The pairs that are hidden, or the others. The options of resources are not confidential. */
   private static Set<Element> values(List<AccessTree> parts, boolean denied) {
     return parts.stream()
-        .filter(part -> part.element().is("nvpair") && (part.access() == Access.DENIED) == denied)
+        .filter(part -> part.element().is(NvPair.TAG) && (part.access() == Access.DENIED) == denied)
         .map(part -> part.element().without("id"))
         .filter(pair -> OptionScope.RESOURCE.find(pair.attribute("name", "")).isEmpty())
         .collect(toImmutableSet());

@@ -10,6 +10,7 @@ import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.CibFragments;
 import io.systole.cib.configuration.TemporaryChanges;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.options.SetKind;
 import io.systole.cib.resources.LocationConstraint;
 import io.systole.cib.values.Score;
@@ -187,7 +188,7 @@ final class ResourceReferences {
 
   /** The attributes of an element whose values are ids of resources. */
   private static Set<String> naming(Element element) {
-    if (element.is("nvpair")) {
+    if (element.is(NvPair.TAG)) {
       return element.attribute("name", "").equals("container") ? Set.of("value") : Set.of();
     }
     if (CibFragments.isResource(element) && TemporaryChanges.isTemporary(element)) {

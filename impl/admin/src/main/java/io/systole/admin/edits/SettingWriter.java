@@ -9,6 +9,7 @@ import io.systole.admin.cib.CibFragments;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.options.AttributeSets;
 import io.systole.cib.options.CibOption;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.options.References;
 import io.systole.cib.options.SetKind;
@@ -277,12 +278,11 @@ public final class SettingWriter {
   }
 
   private boolean isPair(Element child, String name) {
-    return child.is("nvpair") && sets.name(child).equals(name);
+    return child.is(NvPair.TAG) && sets.name(child).equals(name);
   }
 
   private static Element pair(Draft draft, Element set, String name, String value) {
-    return Element.of(
-        "nvpair", "id", draft.freeId(set.id() + "-" + name), "name", name, "value", value);
+    return NvPair.of(draft.freeId(set.id() + "-" + name), name, value);
   }
 
   private static String setId(Element owner, SetKind kind) {

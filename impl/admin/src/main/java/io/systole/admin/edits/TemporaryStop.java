@@ -3,6 +3,7 @@ package io.systole.admin.edits;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.CibFragments;
 import io.systole.cib.configuration.TemporaryChanges;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.options.SetKind;
 import io.systole.cib.values.Score;
 import io.systole.xml.Element;
@@ -88,7 +89,7 @@ public record TemporaryStop(Instant end) {
 
   /** Stops all resources of a node. An update has no known duration, so this stop has no end. */
   public static void standby(Draft draft, String node) throws AdminException {
-    Element pair = Element.of("nvpair", "id", STANDBY + "-on", "name", "standby", "value", "true");
+    Element pair = NvPair.of(STANDBY + "-on", "standby", "true");
     Element set =
         Element.of(
             SetKind.PARAMETERS.tag(), "id", STANDBY, "score", Integer.toString(Score.INFINITY));
@@ -158,9 +159,7 @@ public record TemporaryStop(Instant end) {
     return Element.of(
             SetKind.OPTIONS.tag(), "id", PREFIX + id, "score", Integer.toString(Score.INFINITY))
         .withChildren(rules)
-        .plus(
-            Element.of(
-                "nvpair", "id", PREFIX + id + "-role", "name", "target-role", "value", "Stopped"));
+        .plus(NvPair.of(PREFIX + id + "-role", "target-role", "Stopped"));
   }
 
   /** A stop that outlasts a wait which begins now. */

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Multimaps;
 import io.systole.admin.cib.Running;
 import io.systole.admin.progress.WaitingAction;
+import io.systole.kernel.Task;
 import io.systole.scheduler.simulate.Playthrough.Timed;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
@@ -50,7 +51,7 @@ public final class Downtimes {
    */
   public Optional<Estimate> ofInterruption(Resource service) {
     Optional<Long> from =
-        steps(service, service.isClone() || service.isBundle() ? "demote" : "stop")
+        steps(service, service.isClone() || service.isBundle() ? Task.DEMOTE : Task.STOP)
             .map(Timed::fromMillis)
             .min(Comparator.naturalOrder());
     return from.flatMap(begin ->
@@ -63,7 +64,7 @@ public final class Downtimes {
     Resource content = service.isBundle() ? service.content() : service;
     boolean promotable = content != null && content.promotable();
     Map<String, Timed> ends = new HashMap<>();
-    steps(service, promotable ? "promote" : "start")
+    steps(service, promotable ? Task.PROMOTE : Task.START)
         .forEach(step ->
             ends.merge(
                 Running.configuredId(step.resource()),
@@ -75,8 +76,8 @@ public final class Downtimes {
     return ends.values().stream().max(order.thenComparing(Timed::resource));
   }
 
-  private Stream<Timed> steps(Resource service, String task) {
-    return byService.get(service.id()).stream().filter(step -> step.task().equals(task));
+  private Stream<Timed> steps(Resource service, Task task) {
+    return byService.get(service.id()).stream().filter(step -> Task.of(step.task()) == task);
   }
 
   private Estimate estimate(long fromMillis, Timed end) {

@@ -52,9 +52,7 @@ public final class Timing implements Playthrough.Conditions {
     byNode = DurationSection.all(cluster.cib());
     byNode.values().forEach(one -> one.millis().forEach(this::longest));
     Map<Key, Long> recorded = ImmutableMap.copyOf(anywhere);
-    cluster.cib().child("status").stream()
-        .flatMap(status -> status.children("node_state").stream())
-        .forEach(this::readHistory);
+    NodeState.all(cluster.cib()).forEach(state -> readHistory(state.element()));
     anywhere.putAll(recorded);
     for (RunningOperation one : running) {
       elapsedMillis.put(

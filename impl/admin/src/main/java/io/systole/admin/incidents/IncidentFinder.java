@@ -9,6 +9,7 @@ import io.systole.admin.timeline.StepTexts;
 import io.systole.admin.timeline.Timeline;
 import io.systole.admin.timeline.Timeline.Event;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.ClusterEvent.Interruption;
 import io.systole.node.journal.ClusterEvent.OperationEnded;
@@ -132,7 +133,7 @@ final class IncidentFinder {
       case ClusterEvent.FencingEnded fencing when !fencing.action().equals("on") ->
           fenced(event, fencing);
       case OperationEnded operation
-          when operation.result().failed() && !operation.operation().equals("notify") ->
+          when operation.result().failed() && Task.of(operation.operation()) != Task.NOTIFY ->
           failed(event, operation);
       case OperationEnded operation -> ended(event, operation);
       case ClusterEvent.FailureTolerated one -> tolerated(event, one);
@@ -340,10 +341,10 @@ final class IncidentFinder {
       plannedStops.add(event, operation);
     }
     int code = OcfResult.withoutDegradation(operation.result().code());
-    switch (operation.operation()) {
-      case "start", "migrate_from" -> restore(event, operation, false);
-      case "promote" -> restore(event, operation, true);
-      case "monitor" -> {
+    switch (Task.of(operation.operation())) {
+      case START, MIGRATE_FROM -> restore(event, operation, false);
+      case PROMOTE -> restore(event, operation, true);
+      case MONITOR -> {
         if (code == OcfResult.OK || code == OcfResult.PROMOTED) {
           restore(event, operation, code == OcfResult.PROMOTED);
         }
@@ -378,7 +379,7 @@ final class IncidentFinder {
     Downtime downtime = down.get(service);
     if (downtime != null) {
       downtime.missing.remove(back);
-      downtime.started |= !operation.operation().equals("monitor");
+      downtime.started |= Task.of(operation.operation()) != Task.MONITOR;
       if (downtime.missing.isEmpty()) {
         downtime.doubted |= operation.call().copied();
         downtime.end(event.time());

@@ -3,6 +3,7 @@ package io.systole.admin.incidents;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import io.systole.admin.timeline.Timeline.Event;
+import io.systole.kernel.Task;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.ClusterEvent.Interruption;
 import io.systole.node.journal.ClusterEvent.OperationEnded;
@@ -19,8 +20,6 @@ import java.util.Set;
  * back, their outage has begun with that stop.
  */
 final class PlannedStops {
-
-  private static final List<String> RETURNS = List.of("start", "promote");
 
   private final Map<String, Event> byId;
 
@@ -45,7 +44,7 @@ final class PlannedStops {
       if (event.facts() instanceof ClusterEvent.Decided decided
           && decided.basis().stream()
               .flatMap(basis -> basis.steps().stream())
-              .anyMatch(step -> RETURNS.contains(step.operation()))) {
+              .anyMatch(step -> Task.of(step.operation()).bringsUp())) {
         returning.add(List.of(event.time(), decided.service()));
       }
     }
@@ -79,7 +78,7 @@ final class PlannedStops {
       boolean unexplained =
           stop.cause().isEmpty()
               && operation.result().failed()
-              && operation.operation().equals("start");
+              && Task.of(operation.operation()) == Task.START;
       if ((related && isToReturn(missing, stop))
           || (own && (unexplained || isOnePlan(stop, event)))) {
         List<Event> all = operations.get(missing.service());

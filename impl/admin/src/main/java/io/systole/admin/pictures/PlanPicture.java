@@ -12,6 +12,7 @@ import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
 import io.systole.admin.view.Visibility;
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
@@ -29,8 +30,8 @@ public final class PlanPicture {
   private static final String REMEDY = "Read the plan as text, or use systole simulate -D FILE.";
 
   /** They are routine, and would hide the changes. */
-  private static final ImmutableSet<String> HIDDEN =
-      ImmutableSet.of("monitor", "notify", "cancel", "delete");
+  private static final ImmutableSet<Task> HIDDEN =
+      ImmutableSet.of(Task.MONITOR, Task.NOTIFY, Task.CANCEL, Task.DELETE);
 
   private PlanPicture() {}
 
@@ -95,10 +96,10 @@ public final class PlanPicture {
   }
 
   private static boolean isShown(Element action) {
-    String task = action.attribute("operation", "");
+    Task task = Task.of(action.attribute("operation", ""));
     return action.is("rsc_op")
         ? !HIDDEN.contains(task)
-        : action.is("crm_event") && (task.equals("stonith") || task.equals("do_shutdown"));
+        : action.is("crm_event") && (task == Task.FENCE || task == Task.SHUTDOWN);
   }
 
   /** For each shown operation, all shown ones that it waits for, also through hidden ones. */

@@ -1,5 +1,6 @@
 package io.systole.admin.pictures;
 
+import io.systole.kernel.Task;
 import java.util.Locale;
 
 /** The meaning of a colour. A picture always gives it in words too. */
@@ -20,11 +21,10 @@ public enum Tone {
 
   /** The tone of an operation such as {@code start} or {@code fence}, the same in all pictures. */
   public static Tone of(String operation) {
-    return switch (operation) {
-      case "start", "promote" -> GOOD;
-      case "stop", "demote" -> WARNING;
-      case "fence" -> DOWN;
-      default -> CHANGING;
+    return switch (Task.of(operation)) {
+      case START, PROMOTE -> GOOD;
+      case STOP, DEMOTE -> WARNING;
+      default -> operation.equals("fence") ? DOWN : CHANGING;
     };
   }
 

@@ -3,6 +3,7 @@ package io.systole.admin.problems;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.Session;
@@ -38,6 +39,7 @@ import java.util.Optional;
  * @param tickets those that are known and those that constraints ask for, by name
  * @param daemons empty if the CIB is not that of this node's running cluster
  */
+@RecordBuilder
 public record StatusReport(
     ClusterStatus cluster,
     ImmutableList<Problem> problems,
@@ -49,7 +51,8 @@ public record StatusReport(
     ImmutableList<ClusterState.Ticket> tickets,
     Optional<Revert> pendingRevert,
     ChangeStatus changes,
-    Optional<DaemonStatus> daemons) {
+    Optional<DaemonStatus> daemons)
+    implements StatusReportBuilder.With {
 
   /**
    * How often a resource has failed on a node since its last cleanup.
@@ -129,7 +132,7 @@ public record StatusReport(
   private static StatusReport of(StatusSummary summary, List<String> missingControllers) {
     ClusterState present = summary.present();
     StatusReport facts = facts(summary, present, missingControllers);
-    return facts.with(Problems.of(summary.cib(), present, facts), facts.failovers, facts.daemons);
+    return facts.withProblems(Problems.of(summary.cib(), present, facts));
   }
 
   private static StatusReport facts(
@@ -155,33 +158,13 @@ public record StatusReport(
   /** This status with all that the daemons of the session's node add. */
   public StatusReport live(Session session, ClusterState state) throws AdminException {
     StatusReport reported = with(DaemonStatus.of(session, state));
-    return with(
-        OutageBeginnings.added(reported.problems, session, state), failovers, reported.daemons);
+    return reported.withProblems(OutageBeginnings.added(reported.problems, session, state));
   }
 
   /** This status with the reports of the daemons. */
   public StatusReport with(DaemonStatus reports) {
-    return with(Problems.with(this, reports, Instant.now()), failovers, Optional.of(reports));
-  }
-
-  public StatusReport withFailovers(ImmutableList<Failover> known) {
-    return with(problems, known, daemons);
-  }
-
-  private StatusReport with(
-      ImmutableList<Problem> found, ImmutableList<Failover> known, Optional<DaemonStatus> reports) {
-    return new StatusReport(
-        cluster,
-        found,
-        known,
-        health,
-        progress,
-        failCounts,
-        bans,
-        tickets,
-        pendingRevert,
-        changes,
-        reports);
+    return withProblems(Problems.with(this, reports, Instant.now()))
+        .withDaemons(Optional.of(reports));
   }
 
   private static ImmutableList<FailCount> failCounts(ClusterState cluster) {

@@ -6,6 +6,7 @@ import io.systole.admin.progress.RunningOperation.Activity;
 import io.systole.admin.progress.WaitingAction.Cause;
 import io.systole.admin.progress.WaitingAction.Kind;
 import io.systole.admin.progress.WaitingAction.Limit;
+import io.systole.cib.NodeState;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
@@ -36,12 +37,12 @@ final class Admission {
   Admission(ClusterState cluster, List<RunningOperation> running, List<String> missingControllers) {
     this.cluster = cluster;
     this.byNode = Multimaps.index(running, RunningOperation::node);
-    for (Element state :
-        cluster.cib().child("status").orElse(Element.of("status")).children("node_state")) {
-      Node node = cluster.node(state.attribute("uname", ""));
+    for (NodeState state : NodeState.all(cluster.cib())) {
+      Node node = cluster.node(state.uname());
       if (node != null && node.isMember() && node.online()) {
         reports.put(
-            node.name(), state.at("lrm", "lrm_resources").orElse(Element.of("lrm_resources")));
+            node.name(),
+            state.element().at("lrm", "lrm_resources").orElse(Element.of("lrm_resources")));
         if (!node.unclean()
             && !node.pending()
             && missingControllers.stream().anyMatch(name -> NodeName.same(name, node.name()))) {

@@ -11,6 +11,7 @@ import io.systole.cib.history.Intent;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.values.Values;
 import io.systole.kernel.PlainText;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.OperationMeta;
@@ -63,16 +64,16 @@ public record RunningOperation(
       return this != RELOADING && this != NOTIFYING && this != PROBING;
     }
 
-    private static Optional<Activity> of(String operation) {
-      return switch (operation) {
-        case "start" -> Optional.of(STARTING);
-        case "stop" -> Optional.of(STOPPING);
-        case "promote" -> Optional.of(PROMOTING);
-        case "demote" -> Optional.of(DEMOTING);
-        case "migrate_to", "migrate_from" -> Optional.of(MIGRATING);
-        case "reload", "reload-agent" -> Optional.of(RELOADING);
-        case "notify" -> Optional.of(NOTIFYING);
-        case "monitor" -> Optional.of(PROBING);
+    private static Optional<Activity> of(Task task) {
+      return switch (task) {
+        case START -> Optional.of(STARTING);
+        case STOP -> Optional.of(STOPPING);
+        case PROMOTE -> Optional.of(PROMOTING);
+        case DEMOTE -> Optional.of(DEMOTING);
+        case MIGRATE_TO, MIGRATE_FROM -> Optional.of(MIGRATING);
+        case RELOAD, RELOAD_AGENT -> Optional.of(RELOADING);
+        case NOTIFY -> Optional.of(NOTIFYING);
+        case MONITOR -> Optional.of(PROBING);
         default -> Optional.empty();
       };
     }
@@ -135,7 +136,7 @@ public record RunningOperation(
         Optional.of(intent.details().sinceSeconds())
             .filter(time -> time > 0 && time <= Instant.MAX.getEpochSecond());
     long now = cluster.cib().has("execution-date") ? SavedCib.now(cluster.cib()) : cluster.now();
-    return Activity.of(call.operation())
+    return Activity.of(call.task())
         .map(activity ->
             new RunningOperation(
                 call.resource(),
@@ -146,7 +147,7 @@ public record RunningOperation(
                         new Migration(intent.meta("migrate_source"), intent.meta("migrate_target")))
                     .filter(ends -> call.migrates() && !ends.target.isEmpty()),
                 Optional.of(intent.meta("notify_type"))
-                    .filter(type -> call.is("notify") && !type.isEmpty())
+                    .filter(type -> call.is(Task.NOTIFY) && !type.isEmpty())
                     .map(type -> type + "-" + intent.meta("notify_operation")),
                 since.map(Instant::ofEpochSecond),
                 Math.max(0, now - since.orElse(now)),

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.cib.Running;
 import io.systole.cib.history.RefusedOrder;
 import io.systole.kernel.PlainText;
+import io.systole.kernel.Task;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -149,14 +150,14 @@ public record WaitingAction(
 
   /** Such as "promotion". */
   public static String noun(String operation) {
-    return switch (operation) {
-      case "promote" -> "promotion";
-      case "demote" -> "demotion";
-      case "migrate_to" -> "migration";
-      case "migrate_from" -> "arrival";
-      case "reload-agent" -> "reload";
-      case "notify" -> "notification";
-      case "monitor" -> "probe";
+    return switch (Task.of(operation)) {
+      case PROMOTE -> "promotion";
+      case DEMOTE -> "demotion";
+      case MIGRATE_TO -> "migration";
+      case MIGRATE_FROM -> "arrival";
+      case RELOAD_AGENT -> "reload";
+      case NOTIFY -> "notification";
+      case MONITOR -> "probe";
       default -> operation;
     };
   }

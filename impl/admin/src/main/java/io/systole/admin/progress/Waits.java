@@ -15,6 +15,7 @@ import io.systole.admin.progress.WaitingAction.Kind;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.values.Values;
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
 import io.systole.xml.Element;
 import java.util.ArrayDeque;
@@ -28,16 +29,16 @@ import java.util.Set;
 /** Finds in the DC's graph the causes for which each planned operation waits. */
 final class Waits {
   /** Monitors and notifications accompany these, and would only make the list long. */
-  private static final ImmutableSet<String> LISTED =
+  private static final ImmutableSet<Task> LISTED =
       ImmutableSet.of(
-          "start",
-          "stop",
-          "promote",
-          "demote",
-          "migrate_to",
-          "migrate_from",
-          "reload",
-          "reload-agent");
+          Task.START,
+          Task.STOP,
+          Task.PROMOTE,
+          Task.DEMOTE,
+          Task.MIGRATE_TO,
+          Task.MIGRATE_FROM,
+          Task.RELOAD,
+          Task.RELOAD_AGENT);
 
   private final Plan live;
   private final Admission admission;
@@ -81,8 +82,8 @@ final class Waits {
       }
     }
     return orders.stream()
-        .filter(
-            one -> LISTED.contains(operation(one.action())) && causes.containsKey(one.actionId()))
+        .filter(one ->
+            LISTED.contains(Task.of(operation(one.action()))) && causes.containsKey(one.actionId()))
         .map(one ->
             new WaitingAction(
                 resource(one.action()),
@@ -97,7 +98,7 @@ final class Waits {
       return Optional.ofNullable(
           running.get(List.of(action.attribute("operation_key", ""), node(action))));
     }
-    if (action.is("crm_event") && operation(action).equals("stonith")) {
+    if (action.is("crm_event") && Task.of(operation(action)) == Task.FENCE) {
       return Optional.of(
           Cause.ofNode(
               meta(action, "stonith_action").equals("on") ? Kind.UNFENCING : Kind.FENCING,

@@ -10,6 +10,7 @@ import io.systole.admin.pictures.TimeChart;
 import io.systole.admin.pictures.TimeChart.Bar;
 import io.systole.admin.pictures.Tone;
 import io.systole.cib.edit.CibEdit;
+import io.systole.kernel.Task;
 import io.systole.scheduler.simulate.Playthrough;
 import io.systole.scheduler.simulate.Services;
 import io.systole.xml.Element;
@@ -87,7 +88,8 @@ public final class Rehearsal {
       List<Bar> bars =
           new ArrayList<>(List.of(Bar.of("detect the failure", 0, noticed, Tone.NEUTRAL)));
       result.steps().stream()
-          .filter(step -> !step.task().equals("monitor") && !step.task().equals("notify"))
+          .filter(
+              step -> Task.of(step.task()) != Task.MONITOR && Task.of(step.task()) != Task.NOTIFY)
           .sorted(Comparator.comparingLong(Playthrough.Timed::fromMillis))
           .forEach(step -> bars.add(bar(step, noticed)));
       result

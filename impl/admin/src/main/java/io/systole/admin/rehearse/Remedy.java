@@ -10,7 +10,9 @@ import io.systole.cib.CibSection;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.edit.CibEdits;
 import io.systole.cib.edit.EditResult;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.resources.FencingTopology;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,7 +83,7 @@ record Remedy(String text, ImmutableList<CibEdit> edits) {
 
   private static Stream<Remedy> ofElement(Element element) {
     String name = element.attribute("name", "");
-    if (element.is("nvpair") && LIMITING.contains(name)) {
+    if (element.is(NvPair.TAG) && LIMITING.contains(name)) {
       return Stream.of(
           new Remedy(
               lenientFormat(
@@ -94,7 +96,7 @@ record Remedy(String text, ImmutableList<CibEdit> edits) {
               "remove on-fail from the operation " + element.id(),
               new CibEdit.Modify(
                   "resources",
-                  element.with("on-fail", name.equals("stop") ? "fence" : "restart"),
+                  element.with("on-fail", Task.of(name) == Task.STOP ? "fence" : "restart"),
                   false)));
     }
     if (!element.is("primitive")) {

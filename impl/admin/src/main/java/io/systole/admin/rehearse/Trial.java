@@ -10,6 +10,7 @@ import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.Surroundings;
 import io.systole.cib.history.DurationSection.Key;
 import io.systole.cib.options.FailurePolicy;
+import io.systole.kernel.Task;
 import io.systole.scheduler.health.ClusterHealth;
 import io.systole.scheduler.simulate.Injections;
 import io.systole.scheduler.simulate.OperationSpec;
@@ -137,8 +138,8 @@ final class Trial implements Playthrough.Conditions {
         case NODE_LOST -> lose(failure.subject());
         case DEVICE_BROKEN -> brokenDevices.add(failure.subject());
         case CRASHES -> crash(failure.subject(), "");
-        case BROKEN_THERE -> crash(failure.subject(), "start");
-        case CANNOT_STOP -> crash(failure.subject(), "stop");
+        case BROKEN_THERE -> crash(failure.subject(), Task.START.word());
+        case CANNOT_STOP -> crash(failure.subject(), Task.STOP.word());
       }
     }
     struck = voted(cluster);
@@ -173,7 +174,8 @@ final class Trial implements Playthrough.Conditions {
     if (node != null && node.isRemote()) {
       cluster
           .nodes()
-          .forEach(host -> failing.add(new OperationSpec(name, "start", 0, host.name(), 1)));
+          .forEach(
+              host -> failing.add(new OperationSpec(name, Task.START.word(), 0, host.name(), 1)));
       crash(name, "");
       if (unnoticed.contains(name)) {
         ClusterHealth left = new ClusterHealth(cluster, (_, place) -> place == node);
@@ -212,7 +214,7 @@ final class Trial implements Playthrough.Conditions {
     OptionalLong interval =
         victim.operations().stream()
             .filter(operation ->
-                operation.name().equals("monitor")
+                Task.of(operation.name()) == Task.MONITOR
                     && operation.enabled()
                     && !new OperationMeta(cluster).isPaused(victim, operation)
                     && promoted

@@ -12,6 +12,7 @@ import io.systole.admin.status.WaitForIdle;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEditCodec;
+import io.systole.cib.options.NvPair;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
 import io.systole.xml.Element;
@@ -152,7 +153,7 @@ public final class StoredSecret {
     return owner.flatMap(one -> CibFragments.pair(one, SET, parameter)).stream()
         .map(pair ->
             Element.of("delete", "section", "resources")
-                .plus(Element.of("nvpair", "id", pair.id())))
+                .plus(Element.of(NvPair.TAG, "id", pair.id())))
         .toList();
   }
 

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableSetMultimap;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.settings.Setting.Source;
 import io.systole.cib.options.AttributeSets;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.options.References;
 import io.systole.cib.options.SetKind;
 import io.systole.cib.resources.ResolvedConfiguration;
@@ -90,10 +91,7 @@ public final class EffectiveSettings {
     List<Layer> layers = new ArrayList<>();
     CibFragments.node(cib, name)
         .ifPresent(node -> {
-          cib.child("status").stream()
-              .flatMap(status -> status.children("node_state").stream())
-              .filter(state -> state.id().equals(node.id()))
-              .flatMap(state -> state.children("transient_attributes").stream())
+          CibFragments.transientSections(cib, node.id())
               .forEach(
                   passing -> layers.add(new Layer(passing.with("uname", name), Source.TRANSIENT)));
           layers.add(new Layer(node, Source.OWN));
@@ -165,7 +163,7 @@ public final class EffectiveSettings {
       holder = references.template(holder).orElseThrow();
     } else if (source == Source.OWN
         && (!holder.children().contains(set)
-            || set.children("nvpair").stream()
+            || set.children(NvPair.TAG).stream()
                 .anyMatch(one ->
                     !references.resolve(one).equals(one)
                         && sets.name(one).equals(pair.getKey())))) {

@@ -43,8 +43,8 @@ public record ChangeStatus(
 
   /** The obstacle that the DC has recorded in a CIB. */
   public static Optional<Obstacle> obstacle(Element cib) {
-    return cib.child("status").stream()
-        .flatMap(status -> status.children("node_state").stream())
+    return NodeState.all(cib).stream()
+        .map(NodeState::element)
         .filter(state -> state.id().equals(cib.attribute("dc-uuid", "")))
         .map(dc ->
             new Obstacle(dc.attribute(NodeState.OBSTACLE, ""), dc.attribute(NodeState.REMEDY, "")))

@@ -10,8 +10,10 @@ import io.systole.admin.progress.WaitingAction;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
 import io.systole.agents.AgentResult;
+import io.systole.cib.options.NvPair;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.PlainText;
+import io.systole.kernel.Task;
 import io.systole.node.secrets.AgentSecrets;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.ClusterState.FailedOperation;
@@ -211,16 +213,16 @@ public record ClusterStatus(
           .resource()
           .xml()
           .descendants()
-          .filter(one -> one.is("nvpair"))
+          .filter(one -> one.is(NvPair.TAG))
           .forEach(pair -> parameters.put(pair.attribute("name", ""), pair.attribute("value", "")));
       return secrets.get().of(AgentSecrets.of(parameters, parameters).hiddenIn(reason));
     }
 
     /** The name of its operation as a noun. */
     public String noun() {
-      return switch (operation) {
-        case "monitor" -> intervalMillis == 0 ? "probe" : "monitor";
-        case "migrate_from" -> "migration";
+      return switch (Task.of(operation)) {
+        case MONITOR -> intervalMillis == 0 ? "probe" : "monitor";
+        case MIGRATE_FROM -> "migration";
         default -> WaitingAction.noun(operation);
       };
     }

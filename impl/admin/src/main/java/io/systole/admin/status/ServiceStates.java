@@ -9,6 +9,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Multimaps;
 import io.systole.admin.cib.Running;
 import io.systole.admin.plan.Step;
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.health.ClusterHealth;
 import io.systole.scheduler.health.HealthState;
@@ -251,12 +252,12 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
   }
 
   private static Optional<Activity> pending(ResourceStatus status) {
-    return switch (status.pendingTask()) {
-      case "start" -> Optional.of(Activity.STARTING);
-      case "stop" -> Optional.of(Activity.STOPPING);
-      case "promote" -> Optional.of(Activity.PROMOTING);
-      case "demote" -> Optional.of(Activity.DEMOTING);
-      case "migrate_to", "migrate_from" -> Optional.of(Activity.MIGRATING);
+    return switch (Task.of(status.pendingTask())) {
+      case START -> Optional.of(Activity.STARTING);
+      case STOP -> Optional.of(Activity.STOPPING);
+      case PROMOTE -> Optional.of(Activity.PROMOTING);
+      case DEMOTE -> Optional.of(Activity.DEMOTING);
+      case MIGRATE_TO, MIGRATE_FROM -> Optional.of(Activity.MIGRATING);
       default -> Optional.empty();
     };
   }

@@ -225,10 +225,7 @@ public final class WaitForIdle {
   }
 
   private static boolean nobodyIsComing(Element cib) {
-    return cib.at("status").stream()
-        .flatMap(status -> status.children("node_state").stream())
-        .map(NodeState::new)
-        .noneMatch(node -> node.hasController() && !node.hasJoined());
+    return NodeState.all(cib).stream().noneMatch(node -> node.hasController() && !node.hasJoined());
   }
 
   /**

@@ -3,6 +3,7 @@ package io.systole.admin.timeline;
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Table;
 import io.systole.cib.CibVersion;
+import io.systole.kernel.Task;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.ClusterEvent.Basis;
 import io.systole.node.journal.ClusterEvent.Decided;
@@ -144,15 +145,16 @@ final class Causes {
   }
 
   private void operation(JournalEntry entry, OperationEnded operation) {
-    String task = operation.operation();
-    if (!task.equals("monitor")) {
+    Task task = Task.of(operation.operation());
+    if (task != Task.MONITOR) {
       link(entry, decision(operation));
     } else if (operation.isProbe()) {
       // A probe that finds a resource makes its planned start needless.
       steps.remove(
-          ClusterEvent.primitive(operation.resource()), new Step("start", operation.node()));
+          ClusterEvent.primitive(operation.resource()),
+          new Step(Task.START.word(), operation.node()));
     }
-    if (task.equals("notify")) {
+    if (task == Task.NOTIFY) {
       return;
     }
     if (operation.result().failed()) {
@@ -162,13 +164,13 @@ final class Causes {
     ofService.computeIfPresent(
         operation.service(), (_, trouble) -> isRepaired(trouble, task) ? null : trouble);
     // A fenced remote node returns with the start of its connection.
-    if (task.equals("start") && ofNode.containsKey(operation.resource())) {
+    if (task == Task.START && ofNode.containsKey(operation.resource())) {
       joined(entry, operation.resource());
     }
   }
 
   /** The duties in the ledger carry the cause of a recovery from there on. */
-  private static boolean isRepaired(JournalEntry trouble, String task) {
+  private static boolean isRepaired(JournalEntry trouble, Task task) {
     List<Interruption> lost =
         switch (trouble.event()) {
           case OperationEnded one -> one.interrupted();
@@ -178,15 +180,15 @@ final class Causes {
           default -> List.of();
         };
     return switch (task) {
-      case "promote", "monitor" -> true;
-      case "start" -> lost.stream().noneMatch(Interruption::promoted);
+      case PROMOTE, MONITOR -> true;
+      case START -> lost.stream().noneMatch(Interruption::promoted);
       default -> lost.isEmpty();
     };
   }
 
   private Optional<JournalEntry> decision(OperationEnded operation) {
     String id = ClusterEvent.primitive(operation.resource());
-    if (operation.operation().equals("notify")) {
+    if (Task.of(operation.operation()) == Task.NOTIFY) {
       return operation.call().round().startsWith("post-") && followed.containsKey(id)
           ? Optional.of(followed.get(id))
           : newest(steps.row(id).values().stream());

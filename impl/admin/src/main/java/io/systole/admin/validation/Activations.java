@@ -5,6 +5,7 @@ import com.google.common.graph.Traverser;
 import io.systole.admin.cib.Running;
 import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
@@ -19,8 +20,8 @@ import java.util.TreeSet;
 /** The actions of a graph that bring a service up or give it new values. */
 final class Activations {
 
-  private static final ImmutableSet<String> TASKS =
-      ImmutableSet.of("start", "migrate_from", "reload", "reload-agent");
+  private static final ImmutableSet<Task> TASKS =
+      ImmutableSet.of(Task.START, Task.MIGRATE_FROM, Task.RELOAD, Task.RELOAD_AGENT);
 
   private final Map<String, Synapse> byId = new HashMap<>();
   private final Map<Place, Synapse> byPlace = new HashMap<>();
@@ -31,7 +32,7 @@ final class Activations {
     for (Synapse synapse : graph.synapses()) {
       Element action = synapse.action();
       byId.put(action.id(), synapse);
-      if (TASKS.contains(action.attribute("operation", ""))) {
+      if (TASKS.contains(Task.of(action.attribute("operation", "")))) {
         service(action)
             .ifPresent(id -> byPlace.put(new Place(id, action.attribute("on_node", "")), synapse));
       }
@@ -50,8 +51,8 @@ final class Activations {
     }
     Set<String> found = new TreeSet<>();
     for (Synapse earlier : Traverser.forGraph(this::inputs).breadthFirst(own)) {
-      String task = earlier.action().attribute("operation", "");
-      if (TASKS.contains(task) || task.equals("promote")) {
+      Task task = Task.of(earlier.action().attribute("operation", ""));
+      if (TASKS.contains(task) || task == Task.PROMOTE) {
         service(earlier.action()).map(Running::configuredId).ifPresent(found::add);
       }
     }

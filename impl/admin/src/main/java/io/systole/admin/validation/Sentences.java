@@ -5,6 +5,7 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.systole.admin.view.Visibility;
 import io.systole.agents.OcfExitCode;
+import io.systole.cib.options.NvPair;
 import io.systole.node.validation.ValidationCall;
 import io.systole.node.validation.ValidationResult;
 import java.util.List;
@@ -112,7 +113,7 @@ final class Sentences {
         visibility
             .seen()
             .descendants()
-            .filter(part -> part.is("nvpair"))
+            .filter(part -> part.is(NvPair.TAG))
             .map(pair -> Map.entry(pair.attribute("name", ""), pair.attribute("value", "")))
             .collect(Collectors.toSet());
     return visibility.showsState(one.resource().configId())

@@ -9,6 +9,7 @@ import com.google.common.graph.MutableGraph;
 import io.systole.admin.cib.SavedCib;
 import io.systole.cib.Finding;
 import io.systole.cib.options.ResourceOption;
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.OrderingConstraint;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
@@ -23,8 +24,8 @@ import java.util.Set;
 /** Finds order constraints that make an action wait for itself. Orders within groups count too. */
 public final class OrderLoops {
 
-  private static final ImmutableList<String> TASKS =
-      ImmutableList.of("start", "promote", "demote", "stop");
+  private static final ImmutableList<Task> TASKS =
+      ImmutableList.of(Task.START, Task.PROMOTE, Task.DEMOTE, Task.STOP);
 
   /** The beginning or the end of a task. All instances of a resource share it. */
   private record Point(String resource, String task, boolean end) {}
@@ -81,10 +82,10 @@ public final class OrderLoops {
   }
 
   private void addBuiltIn(Resource resource) {
-    waits.putEdge(end(resource, "start"), begin(resource, "promote"));
-    waits.putEdge(end(resource, "demote"), begin(resource, "stop"));
+    waits.putEdge(end(resource, Task.START), begin(resource, Task.PROMOTE));
+    waits.putEdge(end(resource, Task.DEMOTE), begin(resource, Task.STOP));
     List<Resource> parts = resource.children();
-    for (String task : TASKS) {
+    for (Task task : TASKS) {
       waits.putEdge(begin(resource, task), end(resource, task));
       for (Resource part : parts) {
         waits.putEdge(begin(resource, task), begin(part, task));
@@ -93,8 +94,8 @@ public final class OrderLoops {
     }
     if (resource.isGroup() && resource.metaIs(ResourceOption.ORDERED, true)) {
       for (int at = 1; at < parts.size(); at++) {
-        waits.putEdge(end(parts.get(at - 1), "start"), begin(parts.get(at), "start"));
-        waits.putEdge(end(parts.get(at), "stop"), begin(parts.get(at - 1), "stop"));
+        waits.putEdge(end(parts.get(at - 1), Task.START), begin(parts.get(at), Task.START));
+        waits.putEdge(end(parts.get(at), Task.STOP), begin(parts.get(at - 1), Task.STOP));
       }
     }
   }
@@ -116,11 +117,11 @@ public final class OrderLoops {
     return new Point(resource == null ? "" : resource.configId(), side.operation(), end);
   }
 
-  private static Point begin(Resource resource, String task) {
-    return new Point(resource.configId(), task, false);
+  private static Point begin(Resource resource, Task task) {
+    return new Point(resource.configId(), task.word(), false);
   }
 
-  private static Point end(Resource resource, String task) {
-    return new Point(resource.configId(), task, true);
+  private static Point end(Resource resource, Task task) {
+    return new Point(resource.configId(), task.word(), true);
   }
 }

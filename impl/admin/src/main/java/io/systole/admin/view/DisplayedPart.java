@@ -1,6 +1,7 @@
 package io.systole.admin.view;
 
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.NvPair;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -76,9 +77,7 @@ public record DisplayedPart(Element cib) {
     String id = "displayed-" + name;
     Element set =
         Element.of("cluster_property_set", "id", id, "score", "INFINITY")
-            .plus(
-                Element.of(
-                    "nvpair", "id", id + "-value", "name", name, "value", Boolean.toString(value)));
+            .plus(NvPair.of(id + "-value", name, Boolean.toString(value)));
     Element configuration = cib.child("configuration").orElse(Element.of("configuration"));
     Element options = configuration.child("crm_config").orElse(Element.of("crm_config"));
     return with(cib, with(configuration, options.plus(set)));

@@ -18,6 +18,7 @@ import io.systole.admin.cib.SavedCib;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.settings.Setting;
 import io.systole.cib.configuration.Authors;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.options.References;
 import io.systole.cib.options.SetKind;
 import io.systole.node.secrets.Secrets;
@@ -103,7 +104,7 @@ public record HiddenParts(Set<String> shared) {
       UnaryOperator<Element> resolved = hidden ? whole::resolve : one -> one;
       if ((hidden ? whole.withTemplate(member) : member)
           .children(SetKind.OPTIONS.tag()).stream()
-              .flatMap(set -> resolved.apply(set).children("nvpair").stream())
+              .flatMap(set -> resolved.apply(set).children(NvPair.TAG).stream())
               .map(resolved)
               .filter(pair -> hidden || seen.find(pair.id()) == null)
               .filter(pair -> pair.attribute("name", "").equals(name))
@@ -194,7 +195,7 @@ public record HiddenParts(Set<String> shared) {
           ImmutableSet.<String>builder().addAll(open.remove().getValue());
       for (SetKind kind : List.of(SetKind.OPTIONS, SetKind.PARAMETERS)) {
         resource.children(kind.tag()).stream()
-            .flatMap(set -> references.resolve(set).children("nvpair").stream())
+            .flatMap(set -> references.resolve(set).children(NvPair.TAG).stream())
             .map(references::resolve)
             .filter(pair -> ids.test(pair.id()))
             .forEach(pair -> names.add(kind + " " + pair.attribute("name", "")));

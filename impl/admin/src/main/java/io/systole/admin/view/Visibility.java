@@ -7,6 +7,7 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.Running;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.secrets.SecretNames;
 import io.systole.cib.secrets.SecretRule;
 import io.systole.scheduler.simulate.Services;
@@ -216,7 +217,7 @@ public final class Visibility {
             .filter(one ->
                 !one.is("acls")
                     && !one.is("alerts")
-                    && !(one.is("nvpair") && !SecretRule.STANDARD.secrets(one).isEmpty()))
+                    && !(one.is(NvPair.TAG) && !SecretRule.STANDARD.secrets(one).isEmpty()))
             .map(Visibility::deciding)
             .toList());
   }

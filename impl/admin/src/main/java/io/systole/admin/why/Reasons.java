@@ -3,6 +3,7 @@ package io.systole.admin.why;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.cib.Forecast;
@@ -44,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param scores one table for each primitive of the resource
  * @param elements the elements of the configuration that decided
  */
+@RecordBuilder
 public record Reasons(
     Optional<String> resource,
     Optional<String> node,
@@ -53,7 +55,8 @@ public record Reasons(
     ImmutableList<Step> steps,
     ImmutableList<Failure> failures,
     ImmutableList<ScoreTable> scores,
-    ImmutableList<Element> elements) {
+    ImmutableList<Element> elements)
+    implements ReasonsBuilder.With {
   private static final Pattern INSTANCE = Pattern.compile("(?<![\\w.-])[\\w.-]++:\\d++");
 
   /**
@@ -86,18 +89,10 @@ public record Reasons(
             .map(InstanceHealth::service)
             .findFirst()
             .orElse(id);
-    return new Reasons(
-        resource,
-        node,
-        answer,
+    return withProblems(
         report.problems().stream()
             .filter(one -> one.subject().equals(subject))
-            .collect(toImmutableList()),
-        progress,
-        steps,
-        failures,
-        scores,
-        elements);
+            .collect(toImmutableList()));
   }
 
   /** Why a resource or node is treated as it is. */

@@ -12,6 +12,7 @@ import io.systole.admin.timeline.Selection;
 import io.systole.admin.timeline.StepTexts;
 import io.systole.admin.timeline.TimeSpan;
 import io.systole.admin.timeline.Timeline;
+import io.systole.kernel.Task;
 import io.systole.node.journal.ClusterEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -121,7 +122,7 @@ final class Journals {
     return event.level() != Timeline.Level.INFO
         || switch (event.facts()) {
           case ClusterEvent.Decided _ -> false;
-          case ClusterEvent.OperationEnded one -> !one.operation().equals("notify");
+          case ClusterEvent.OperationEnded one -> Task.of(one.operation()) != Task.NOTIFY;
           case ClusterEvent.ViewChanged view -> !view.joined().isEmpty() || !view.quorate();
           default -> true;
         };

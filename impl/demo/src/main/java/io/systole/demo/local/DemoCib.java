@@ -1,6 +1,7 @@
 package io.systole.demo.local;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.cib.options.NvPair;
 import io.systole.demo.local.LocalLayout.LocalNode;
 import io.systole.xml.Element;
 import java.nio.file.Files;
@@ -141,8 +142,7 @@ public final class DemoCib {
   private static Element pairs(String tag, String id, Map<String, String> values) {
     Element.Builder set = Element.builder(tag).attribute("id", id);
     new TreeMap<>(values)
-        .forEach((name, value) ->
-            set.child(Element.of("nvpair", "id", id + "-" + name, "name", name, "value", value)));
+        .forEach((name, value) -> set.child(NvPair.of(id + "-" + name, name, value)));
     return set.build();
   }
 }

@@ -126,12 +126,7 @@ public record NodeRestore(Session session, Backup backup, NodeMachine.Finder mac
           WaitForIdle.until(
               cluster,
               limit,
-              cib ->
-                  cib.children("status").stream()
-                          .flatMap(status -> status.children("node_state").stream())
-                          .filter(state -> new NodeState(state).hasJoined())
-                          .count()
-                      >= count);
+              cib -> NodeState.all(cib).stream().filter(NodeState::hasJoined).count() >= count);
     }
   }
 }

@@ -95,7 +95,7 @@ public final class NodeRemoval {
   /** Fails if the CIB shows that a node may still hold resources. */
   public static void checkDown(List<Element> entries, String name) throws AdminException {
     if (entries.stream()
-        .filter(entry -> entry.is("node_state"))
+        .filter(entry -> entry.is(NodeState.TAG))
         .map(NodeState::new)
         .anyMatch(state -> state.hasController() || state.isExpectedUp())) {
       throw new AdminException(

@@ -1,5 +1,6 @@
 package io.systole.setup.nodes;
 
+import io.systole.cib.NodeState;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -19,12 +20,10 @@ public final class NodeReturn {
   /** The CIB is now like this. */
   public synchronized void seen(Element cib) {
     boolean member =
-        cib.child("status").stream()
-            .flatMap(status -> status.children("node_state").stream())
-            .filter(state -> state.attribute("uname", "").equals(node))
+        NodeState.all(cib).stream()
+            .filter(state -> state.uname().equals(node))
             .anyMatch(state ->
-                state.attribute("join", "").equals("member")
-                    && state.attribute("crmd", "").equals("online"));
+                state.hasJoined() && state.element().attribute("crmd", "").equals("online"));
     if (!member) {
       left = true;
     } else if (left) {

@@ -1,5 +1,6 @@
 package io.systole.setup.report;
 
+import io.systole.cib.NodeState;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.ParameterDigest;
@@ -134,7 +135,7 @@ final class DigestRenewal {
 
   /** Takes an element of the status, with the node and the resource that it is part of. */
   private Element rewritten(Element element, String outerNode, String outerResource) {
-    String node = element.attribute(element.is("node_state") ? "uname" : "node", outerNode);
+    String node = element.attribute(element.is(NodeState.TAG) ? "uname" : "node", outerNode);
     String resource =
         element.attribute(element.is("lrm_resource") ? "id" : "resource", outerResource);
     Element result =

@@ -1,6 +1,7 @@
 package io.systole.setup.takeover;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.cib.options.NvPair;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
@@ -48,6 +49,6 @@ final class RemoteHandover {
     String id = primitive.id() + "-systole-takeover";
     return primitive.plus(
         Element.of("meta_attributes", "id", id, "score", "INFINITY")
-            .plus(Element.of("nvpair", "id", id + "-on", "name", "maintenance", "value", "true")));
+            .plus(NvPair.of(id + "-on", "maintenance", "true")));
   }
 }

@@ -10,8 +10,9 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;
+import io.systole.cib.NodeState;
 import io.systole.cib.options.ClusterOption;
-import io.systole.cib.values.Values;
+import io.systole.cib.options.NvPair;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.Resource;
 import io.systole.setup.nodes.Steps;
@@ -206,18 +207,16 @@ public record Takeover(
   /** A manager takes the attributes of a remote node only when it knows that node. */
   private static List<String> attributeUpdates(Element cib, boolean ofRemoteNodes) {
     List<String> commands = new ArrayList<>();
-    for (Element state : cib.child("status").orElseThrow().children("node_state")) {
-      if (Values.isTrue(state.attribute("remote_node", "")) == ofRemoteNodes) {
-        for (Element attributes : state.children("transient_attributes")) {
-          attributes.children().forEach(set -> commands.addAll(updates(state, set)));
-        }
+    for (NodeState state : NodeState.in(cib.child("status").orElseThrow())) {
+      if (state.isRemote() == ofRemoteNodes) {
+        state.transientSets().forEach(set -> commands.addAll(updates(state.element(), set)));
       }
     }
     return commands;
   }
 
   private static List<String> updates(Element state, Element set) {
-    return set.children("nvpair").stream()
+    return set.children(NvPair.TAG).stream()
         .filter(pair -> pair.has("value") && !OWN.matcher(pair.attribute("name", "")).matches())
         .map(pair ->
             lenientFormat(

@@ -5,6 +5,7 @@ import io.systole.admin.progress.RunningOperation;
 import io.systole.admin.verify.Verdict;
 import io.systole.cib.Finding;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.cib.values.TimeZones;
 import io.systole.scheduler.Plan;
@@ -54,7 +55,7 @@ public final class TakeoverChecks {
       found.add("the cluster uses Systole's watchdog, which nobody would feed for Pacemaker");
     }
     if (sets(cib)
-            .flatMap(set -> set.children("nvpair").stream())
+            .flatMap(set -> set.children(NvPair.TAG).stream())
             .filter(TakeoverChecks::isMaintenance)
             .count()
         > 1) {
@@ -133,13 +134,10 @@ public final class TakeoverChecks {
   static Element withTimeZone(Element cib, ZoneId machine) {
     String option = ClusterOption.TIME_ZONE.word();
     if (TimeZones.isUtc(machine)
-        || sets(cib)
-            .flatMap(set -> set.children("nvpair").stream())
-            .anyMatch(pair -> pair.attribute("name", "").equals(option))) {
+        || sets(cib).anyMatch(set -> NvPair.named(set, option).isPresent())) {
       return cib;
     }
-    Element pair =
-        Element.of("nvpair", "id", "systole-" + option, "name", option, "value", machine.getId());
+    Element pair = NvPair.of("systole-" + option, option, machine.getId());
     return withSet(cib, Element.of("cluster_property_set", "id", "systole-options").plus(pair));
   }
 

@@ -2,6 +2,7 @@ package io.systole.tools.pacemaker;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
+import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
 import io.systole.setup.nodes.NodeReferences;
 import io.systole.setup.nodes.NodeRemoval;
@@ -120,7 +121,7 @@ public final class NodeTool implements PacemakerCommand {
     Element cib = access.query("");
     List<Element> entries =
         cib.descendants()
-            .filter(entry -> entry.is("node") || entry.is("node_state"))
+            .filter(entry -> entry.is("node") || entry.is(NodeState.TAG))
             .filter(entry ->
                 entry.id().equals(given) || NodeName.same(entry.attribute("uname", ""), given))
             .toList();

@@ -8,6 +8,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.attributes.AttributeHome;
 import io.systole.admin.edits.OptionRules;
+import io.systole.cib.options.NvPair;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ToolException;
@@ -189,7 +190,8 @@ public final class AttributeTool implements PacemakerCommand {
     if (found.isEmpty() && line.hasOption("default")) {
       found =
           ImmutableList.of(
-              Element.of("nvpair", "name", asked.name(), "value", line.getOptionValue("default")));
+              Element.of(
+                  NvPair.TAG, "name", asked.name(), "value", line.getOptionValue("default")));
     }
     if (found.isEmpty()) {
       throw new AdminException(
@@ -274,7 +276,7 @@ public final class AttributeTool implements PacemakerCommand {
     for (Element pair : home.pairs(asked.names())) {
       access.edit(
           Element.of("delete", "section", home.isTransient() ? "status" : "configuration")
-              .plus(Element.of("nvpair", "id", pair.id())));
+              .plus(Element.of(NvPair.TAG, "id", pair.id())));
       asked
           .answer()
           .note(

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
 import io.systole.agents.FenceTargetList;
+import io.systole.cib.options.NvPair;
 import io.systole.kernel.NodeName;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -194,7 +195,7 @@ final class FencingDevices {
     return node ->
         node.descendants()
             .anyMatch(pair ->
-                pair.is("nvpair")
+                pair.is(NvPair.TAG)
                     && pair.attribute("name", "").equals(name)
                     && pair.attribute("value", "").equals(value));
   }

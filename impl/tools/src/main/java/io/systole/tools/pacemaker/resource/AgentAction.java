@@ -15,6 +15,7 @@ import io.systole.agents.Command;
 import io.systole.cib.Cib;
 import io.systole.cib.values.Values;
 import io.systole.kernel.AgentName;
+import io.systole.kernel.Task;
 import io.systole.node.secrets.AgentSecrets;
 import io.systole.node.secrets.Secrets;
 import io.systole.protocol.executor.OperationOrder;
@@ -219,10 +220,8 @@ final class AgentAction {
     }
     Resource resource = primitives.getFirst();
     String id = resource.uniqueInstance() ? resource.id() : resource.configId();
-    List<Node> places = request.places(action.equals("promote"));
-    if ((action.equals("start") || action.equals("promote"))
-        && !places.isEmpty()
-        && !request.has("force")) {
+    List<Node> places = request.places(Task.of(action) == Task.PROMOTE);
+    if (Task.of(action).bringsUp() && !places.isEmpty() && !request.has("force")) {
       throw new AdminException(
           Kind.UNSAFE,
           "It is not safe to "

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.CibFragments;
 import io.systole.cib.configuration.TemporaryChanges;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.options.SetKind;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
@@ -108,9 +109,7 @@ final class ResourceParameter {
             .orElse(request.line().getOptionValue("nvpair", CibFragments.pairId(setId, name)));
     Element fragment =
         Element.of(owner.name(), "id", owner.id())
-            .plus(
-                Element.of(kind.tag(), "id", setId)
-                    .plus(Element.of("nvpair", "id", id, "name", name, "value", value)));
+            .plus(Element.of(kind.tag(), "id", setId).plus(NvPair.of(id, name, value)));
     request
         .access()
         .edit(Element.of("modify", "section", "resources", "create", "true").plus(fragment));
@@ -133,7 +132,7 @@ final class ResourceParameter {
             .access()
             .edit(
                 Element.of("delete", "section", "resources")
-                    .plus(Element.of("nvpair", "id", pair.id())));
+                    .plus(Element.of(NvPair.TAG, "id", pair.id())));
         answer.note(
             lenientFormat("Deleted '%s' option: id=%s name=%s", owner.id(), pair.id(), name));
       }
@@ -223,7 +222,7 @@ final class ResourceParameter {
   }
 
   private Stream<Element> pairs(Element set) {
-    return set.children("nvpair").stream()
+    return set.children(NvPair.TAG).stream()
         .filter(pair -> pair.attribute("name", "").equals(name) && isMeant(pair, "nvpair"));
   }
 

@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.cib.NodeState;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Task;
 import io.systole.scheduler.display.Bullets;
@@ -101,7 +102,7 @@ record ResourceQueries(ResourceRequest request) {
             .cib()
             .child("status")
             .orElse(Element.of("status"))
-            .children("node_state")) {
+            .children(NodeState.TAG)) {
       Node node = request.cluster().node(state.attribute("uname", ""));
       if (node == null || !only.orElse(node).equals(node)) {
         continue;
