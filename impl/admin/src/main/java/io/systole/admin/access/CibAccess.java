@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The CIB that a command of Pacemaker works on: the cluster's, or one in a file. */
+/** The CIB that a command works on: that of a running cluster, or one in a file. */
 public interface CibAccess {
 
   /** Names a file to work on instead of the cluster's CIB, as in all of Pacemaker's commands. */
   String FILE_VARIABLE = "CIB_file";
 
-  /** Names the user whose rights count. Only who has all rights may name another. */
+  /** Names the user whose rights count. Only a user with all rights may name another user. */
   String USER_VARIABLE = "CIB_user";
 
   /** Makes commands work on the cluster of another machine. */
@@ -49,12 +49,18 @@ public interface CibAccess {
   /** Applies a {@code <change>} and returns the resulting version. */
   Element change(Element change) throws AdminException;
 
-  /** Merges a fragment into a section. It may be applied twice, so it must count nothing up. */
+  /**
+   * Merges a fragment into a section. The edit may be applied twice, so the fragment must not
+   * increment a value.
+   */
   default void modify(String section, Element fragment) throws AdminException {
     edit(Element.of("modify", "section", section, "create", "true").plus(fragment));
   }
 
-  /** Gives a node an attribute that it loses when it leaves, or takes it away. */
+  /**
+   * Sets a transient attribute, which the node loses when it leaves. An empty value removes the
+   * attribute.
+   */
   default void setTransient(String node, String name, Optional<String> value)
       throws AdminException {
     edit(CibFragments.transientAttribute(query(""), node, name, value));

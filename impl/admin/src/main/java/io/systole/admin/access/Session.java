@@ -67,7 +67,7 @@ public class Session implements AutoCloseable {
         : originalCib();
   }
 
-  /** As {@link #cib}, but the original of a shadow copy. */
+  /** Like {@link #cib}, but it ignores a shadow copy and returns the CIB that was copied. */
   public CibAccess originalCib() throws AdminException {
     String named = environment(CibAccess.FILE_VARIABLE);
     if (named.equals("-")) {
@@ -126,7 +126,10 @@ public class Session implements AutoCloseable {
     }
   }
 
-  /** Where agents are: as the node is configured, or in the usual places if this is no node. */
+  /**
+   * The folders of the agents: from the node's configuration, or the defaults if this machine is no
+   * node.
+   */
   public AgentSettings agents() throws AdminException {
     return isNode()
         ? AgentEnvironment.settings(configuration(), Optional.of(Image.home()))
@@ -152,8 +155,8 @@ public class Session implements AutoCloseable {
   }
 
   /**
-   * This node's daemons, also while a copy of the CIB is in use. It is for the original of a shadow
-   * copy and for questions about membership, which front ends ask meanwhile.
+   * This node's daemons, also while a copy of the CIB is in use. Front ends such as pcs need the
+   * daemons then, to read the original of a shadow copy and to ask about membership.
    */
   public ClusterClient daemons() throws AdminException {
     if (!environment(CibAccess.PORT_VARIABLE).isEmpty()) {
@@ -241,14 +244,14 @@ public class Session implements AutoCloseable {
     this.reporter = Optional.of(reporter);
   }
 
-  /** Reports what a wait is for, if the caller wants progress. */
+  /** Sends the caller a line about the progress of a wait, if the caller has asked for progress. */
   public void progress(String line) {
     if (reporter.isPresent()) {
       caller.notices().accept(line);
     }
   }
 
-  /** Runs a task if INT, TERM or HUP ends the process. The result takes that order back. */
+  /** Runs a task if INT, TERM or HUP ends the process. The returned Runnable cancels the task. */
   public Runnable onSignal(Runnable task) {
     Thread hook = new Thread(task, "signal");
     Runtime.getRuntime().addShutdownHook(hook);
@@ -261,7 +264,10 @@ public class Session implements AutoCloseable {
     };
   }
 
-  /** Lets also an agent wait until its transient attributes are set. */
+  /**
+   * Waits until transient attributes are set, even if the caller is an agent. By default an agent
+   * only queues them.
+   */
   public void awaitAttributes() {
     awaitsAttributes = true;
   }

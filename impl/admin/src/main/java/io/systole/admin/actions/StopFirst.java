@@ -156,7 +156,7 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
   }
 
   /**
-   * The last members of a resource's group, if only they go and an order names the group or its
+   * The last members of a resource's group, if only they go and an ordering names the group or its
    * clone.
    */
   private static List<String> awaitedTail(ClusterState cluster, Resource member, Set<String> gone) {

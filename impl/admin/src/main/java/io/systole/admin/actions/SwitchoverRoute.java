@@ -75,14 +75,14 @@ public record SwitchoverRoute(
     return from.equals(to);
   }
 
-  /** A CIB in which the role cannot stay where it is. */
+  /** A copy of the CIB in which the promoted role has to leave its node. */
   Element held(Element cib, TemporaryStop stop) {
     Draft draft = new Draft(cib, Optional.empty());
     stop.banPromotion(draft, cloneId, barred);
     return draft.cib();
   }
 
-  /** The nodes between which a promoted role would move. */
+  /** Asks for the route of a switchover. */
   public record Switch(String resource, Optional<String> node)
       implements CibQuestion<SwitchoverRoute> {
 

@@ -90,7 +90,8 @@ public record Outcome(
         if (e.kind() != AdminException.Kind.TIMEOUT) {
           throw e;
         }
-        // The agent has had its time. A promotion that has begun meanwhile may still end.
+        // The time for a promotion score is over. A promotion that has begun meanwhile may still
+        // end.
         cib =
             session.await(
                 new WaitForIdle.Idle(
@@ -112,7 +113,7 @@ public record Outcome(
     return of(cluster, expectation, Visibility.of(cluster.cib(), cluster.cib()));
   }
 
-  /** The outcome as a user may learn it. */
+  /** The outcome without the parts that a user may not see. */
   public static Outcome of(ClusterState cluster, Expectation expectation, Visibility visibility) {
     Set<String> concerned = expectation.resources();
     Set<Resource> tops =
@@ -138,7 +139,7 @@ public record Outcome(
         Goal.missed(Goal.visible(expectation.goals(), visibility), cluster));
   }
 
-  /** The state of the services that an action concerns. */
+  /** Asks for the outcome of an action. */
   public record Reached(Expectation expectation) implements CibQuestion<Outcome> {
     @Override
     public Class<Outcome> result() {
@@ -152,8 +153,8 @@ public record Outcome(
   }
 
   /**
-   * A stop takes its dependents along. A ban or an offline node may take instances away, but a
-   * failure may not.
+   * The dependents of a stopped resource are meant to stop too. A clone may lack instances because
+   * of a ban or an offline node, but not because of a failure.
    */
   private static Service service(
       ClusterState cluster, Resource top, HealthState state, boolean stops) {

@@ -33,7 +33,7 @@ public final class Prediction {
   static Preview of(Target target, Instant now) throws AdminException {
     Element before = target.cib();
     Element after = target.copy().root();
-    // The order to revert is no part of the difference that an administrator has asked for.
+    // The pending revert is no part of the difference that an administrator has asked for.
     ConfigurationDiff difference =
         PendingRevert.of(after).isPresent()
             ? ConfigurationDiff.between(PendingRevert.without(before), PendingRevert.without(after))
@@ -122,7 +122,7 @@ public final class Prediction {
     };
   }
 
-  /** The course of an action's steps. */
+  /** Asks for the plan that the steps of an action would cause. */
   public record Steps(List<Stage> stages, long nowEpochSeconds)
       implements CibQuestion<PlanPreview> {
     @Override

@@ -9,7 +9,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.settings.EffectiveSettings;
-import io.systole.admin.verify.OrderLoops;
+import io.systole.admin.verify.OrderingLoops;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
 import io.systole.admin.view.HiddenParts;
@@ -74,7 +74,7 @@ public final class Verification {
     }
   }
 
-  /** A loop of orders may lead through resources that the user cannot see. */
+  /** A loop of orderings may lead through resources that the user cannot see. */
   public static Errors newErrors(CibView before, CibView after) throws AdminException {
     HiddenParts.check(before, after);
     IgnoredFailures.check(before, after.whole());
@@ -109,7 +109,7 @@ public final class Verification {
   private static List<Finding> errors(Element cib) {
     Element effective = EffectiveCib.of(cib);
     return Stream.concat(
-            ConfigurationLinter.check(effective).stream(), OrderLoops.in(effective).stream())
+            ConfigurationLinter.check(effective).stream(), OrderingLoops.in(effective).stream())
         .filter(Finding::isError)
         .toList();
   }

@@ -102,7 +102,7 @@ public record UpdateConstraint(
     return constraint.withChild(constraint.children().indexOf(own), with(own, name, value));
   }
 
-  /** A weight replaces the other one, and the kind of an order replaces its old score. */
+  /** A weight replaces the other one, and the kind of an ordering replaces its old score. */
   private Element with(Element owner, String name, String value) {
     if (value.isEmpty()) {
       Element rest = owner.without(name);

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The fate of a working service if its node were lost now. A service on several nodes has that of
- * its worst loss.
+ * Predicts whether a working service fails over if its node is lost now. For a service on several
+ * nodes, it describes the node whose loss is worst.
  *
  * @param node the lost one; for a service in a guest or bundle, the host
  * @param to the nodes on which it would work afterwards; empty if it would stay down

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  */
 public record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count count) {
 
-  /** With these, Corosync lowers the needed votes as nodes leave. */
+  /** With these options, Corosync lowers the needed votes as nodes leave. */
   private static final ImmutableSet<Voting.Option> LOWERING =
       ImmutableSet.of(Voting.Option.LAST_MAN_STANDING, Voting.Option.ALLOW_DOWNSCALE);
 

@@ -68,9 +68,11 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     target.tolerate(_ -> force);
     List<CibEdit> edits = new ArrayList<>(ConfigurationEdits.between(target.cib(), merged));
     Optional<PendingRevert> revert =
-        revertAfter.filter(_ -> !edits.isEmpty()).map(time -> order(target.cib(), merged, time));
+        revertAfter
+            .filter(_ -> !edits.isEmpty())
+            .map(time -> pendingRevert(target.cib(), merged, time));
     if (revert.isPresent()) {
-      requireSoundBasis(target.cib());
+      requireRecoveryFromLastChange(target.cib());
       edits.addAll(revert.get().edits());
     }
     Set<String> known =
@@ -105,9 +107,10 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
   }
 
   /**
-   * A second order leads back to the present configuration, so that has to have passed the first.
+   * Refuses a second automatic revert until the first change is healthy. The second revert would
+   * restore the present configuration, so that configuration must be known to work.
    */
-  private static void requireSoundBasis(Element cib) throws AdminException {
+  private static void requireRecoveryFromLastChange(Element cib) throws AdminException {
     List<String> guarded =
         PendingRevert.of(cib).map(PendingRevert::services).orElse(ImmutableList.of());
     ClusterState cluster = Services.present(cib);
@@ -127,7 +130,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
   }
 
   /** Services that the file deletes or stops on purpose do not count. */
-  private static PendingRevert order(Element before, Element after, Duration time) {
+  private static PendingRevert pendingRevert(Element before, Element after, Duration time) {
     ClusterState now = Services.present(before);
     Map<String, Boolean> working = Services.working(now);
     Set<String> running =
@@ -138,7 +141,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     ClusterState then = Services.present(after);
     Set<String> wantedThen = Services.working(then).keySet();
     long deadline = now.now() + time.toSeconds();
-    // The cluster recognises a new order only by its values.
+    // The cluster recognises a new pending revert only by its values.
     boolean taken = PendingRevert.of(before).filter(old -> old.deadline() == deadline).isPresent();
     // A service is followed by its primitives, since the file may put them into a new group.
     return new PendingRevert(

@@ -38,7 +38,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Takes a node out of service and puts it back. Each call connects anew: the node may be this one.
+ * Takes a node out of service and puts it back. Each call opens a new connection, because the
+ * daemons of this very node may have restarted.
  */
 public record Drain(Session session, String node, Duration limit) {
   public static final Duration DEFAULT_LIMIT = Duration.ofMinutes(10);
@@ -122,7 +123,7 @@ public record Drain(Session session, String node, Duration limit) {
     return around(NodeActions.set(node, NodeActions.STANDBY, drained), drained, force, shown);
   }
 
-  /** The consequences for the services if a node is drained. */
+  /** Asks for the consequences of a drain for the services. */
   public record Drained(String node) implements CibQuestion<Outlook> {
     @Override
     public Class<Outlook> result() {
@@ -166,7 +167,10 @@ public record Drain(Session session, String node, Duration limit) {
     }
   }
 
-  /** The services of which the preview stops or demotes a part. Their end is as planned. */
+  /**
+   * The services of which the preview stops or demotes a part. It is no failure if these services
+   * stop working.
+   */
   private static Set<String> ending(Target target) throws AdminException {
     PlanPreview plan = target.plan();
     Set<String> primitives =

@@ -171,7 +171,7 @@ public final class ClusterDiagram {
   }
 
   /**
-   * All constraints between the same two resources share one arrow. Orders come first, so a
+   * All constraints between the same two resources share one arrow. Orderings come first, so a
    * colocation in the other direction joins their arrow and makes no loop.
    */
   private List<Arrow> arrows() {

@@ -29,13 +29,13 @@ public final class PlanPicture {
 
   private static final String REMEDY = "Read the plan as text, or use systole simulate -D FILE.";
 
-  /** They are routine, and would hide the changes. */
+  /** These operations are routine. In the picture they would hide the changes. */
   private static final ImmutableSet<Task> HIDDEN =
       ImmutableSet.of(Task.MONITOR, Task.NOTIFY, Task.CANCEL, Task.DELETE);
 
   private PlanPicture() {}
 
-  /** One operation, with the places of those that it waits for directly. */
+  /** One operation, with the indexes of the operations that it directly waits for. */
   public record Operation(
       String key, String heading, String remark, Tone tone, List<Integer> after) {}
 
@@ -54,7 +54,7 @@ public final class PlanPicture {
     List<BitSet> earlier = earlier(all, shown);
     List<Operation> operations = new ArrayList<>();
     for (int then = 0; then < shown.size(); then++) {
-      // An order that follows from two others needs no arrow.
+      // An ordering that follows from two others needs no arrow.
       BitSet direct = (BitSet) earlier.get(then).clone();
       earlier.get(then).stream().forEach(first -> direct.andNot(earlier.get(first)));
       operations.add(operation(shown.get(then), direct.stream().boxed().toList(), visibility));
@@ -156,7 +156,7 @@ public final class PlanPicture {
         "");
   }
 
-  /** The same plan for a picture. */
+  /** Asks for the plan to draw, after a {@code <change>} or without one. */
   public record Sketched(Optional<Element> change) implements CibQuestion<Sketch> {
     @Override
     public Class<Sketch> result() {

@@ -125,7 +125,7 @@ public record PlanPreview(
     return PlanText.lines(this);
   }
 
-  /** The plan, with a {@code <change>} that the user may make, or without one. */
+  /** Asks for the plan after a {@code <change>} that the user may make, or without a change. */
   public record PlanQuestion(Optional<Element> change, Origin origin)
       implements CibQuestion<PlanPreview> {
     @Override

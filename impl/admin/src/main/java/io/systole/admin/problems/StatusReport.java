@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The status of a cluster with all that restricts it or needs a person.
+ * The status of a cluster, with its restrictions and its problems.
  *
  * @param problems the most urgent first
  * @param failovers of the working services; none while the cluster is busy
@@ -66,7 +66,9 @@ public record StatusReport(
   /** The cluster undoes the last change at the deadline, unless these services run then. */
   public record Revert(Instant deadline, ImmutableList<String> services) {}
 
-  /** Asks for the CIB of the session, and the daemons if it is theirs. */
+  /**
+   * The status of the session's CIB. For a running cluster it includes the reports of the daemons.
+   */
   public static StatusReport of(Session session) throws AdminException {
     CibAccess access = session.cib();
     return of(session, access, access.query(""));
@@ -86,7 +88,7 @@ public record StatusReport(
     return of(session, access, new StatusSummary(access.query(""), Instant.now().getEpochSecond()));
   }
 
-  /** The status, without the reports of the daemons. */
+  /** Asks for the status, without the reports of the daemons. */
   public record Status(List<String> missingControllers) implements CibQuestion<StatusReport> {
     @Override
     public Class<StatusReport> result() {
@@ -108,7 +110,7 @@ public record StatusReport(
     return session.redirection().isPresent() ? report : report.live(session, summary.cluster());
   }
 
-  /** The status as far as a CIB has it. */
+  /** The status from a CIB alone, without the reports of the daemons. */
   public static StatusReport of(Element cib) {
     return of(cib, List.of());
   }

@@ -37,13 +37,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Answers for each working service whether it can fail over now. It plays the loss of each node.
- * While the cluster is busy there is no answer, so the work never competes with a recovery.
+ * Answers for each working service whether it can fail over now. It simulates the loss of each
+ * node. While the cluster is busy there is no answer, so the work never competes with a recovery.
  */
 public record Failovers(ImmutableList<Failover> services) {
   public static final Failovers NONE = new Failovers(ImmutableList.of());
 
-  /** Resources times nodes. A command plays a cluster up to this size by itself. */
+  /** Up to this number of resources times nodes, a command simulates the losses itself. */
   private static final int MAX_OWN_WORK = 300;
 
   private static final Comparator<Failover> WORSE =
@@ -62,7 +62,7 @@ public record Failovers(ImmutableList<Failover> services) {
         : access.keptAnswer(question).orElse(NONE);
   }
 
-  /** Plays the losses on a whole CIB. */
+  /** Simulates the loss of each node on a whole CIB. */
   public static Failovers of(Element cib, long nowEpochSeconds, Surroundings surroundings) {
     SettledCluster stage = SettledCluster.asItIs(cib, nowEpochSeconds);
     ClusterState cluster = stage.cluster();
@@ -89,7 +89,7 @@ public record Failovers(ImmutableList<Failover> services) {
             .collect(toImmutableList()));
   }
 
-  /** The fate of each service after the loss of its node. */
+  /** Asks whether each service can fail over after the loss of its node. */
   public record Losses(Surroundings surroundings) implements CibQuestion<Failovers> {
     @Override
     public Class<Failovers> result() {
@@ -110,7 +110,7 @@ public record Failovers(ImmutableList<Failover> services) {
         && cluster.nodes().stream().noneMatch(node -> node.unclean() || node.pending());
   }
 
-  /** Those that have failed their last test, or that have failed and run nowhere. */
+  /** The fence devices that have failed their last test, or that have failed and run nowhere. */
   private static ImmutableSet<String> brokenDevices(ClusterState cluster) {
     Stream<String> failed =
         cluster.failedOperations().stream()
@@ -131,7 +131,10 @@ public record Failovers(ImmutableList<Failover> services) {
         .isPresent();
   }
 
-  /** The nodes on which a service works. Of a promotable one, only those of that role count. */
+  /**
+   * The nodes on which a service works. For a promotable service, only the nodes of the promoted
+   * role count.
+   */
   private static List<Node> places(ClusterState cluster, ClusterHealth health, Resource service) {
     List<InstanceHealth> primitives = health.primitives(service.id());
     boolean promotes = primitives.stream().anyMatch(one -> one.wantedPromoted() > 0);
@@ -150,7 +153,7 @@ public record Failovers(ImmutableList<Failover> services) {
     return node.machine().flatMap(one -> one.status().running().stream().findFirst()).orElse(node);
   }
 
-  /** The course after the loss of one node. */
+  /** The simulated recovery from the loss of one node. */
   private static final class Loss {
     private final SettledCluster stage;
     private final String node;

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param constraint the id of the constraint
  * @param primary the resource that comes first, or whose node decides
  * @param primaryDetail its action in an order, or its role in a colocation; else the empty string
- * @param score of a colocation; INFINITY (1000000) for a mandatory order and 0 for another one
+ * @param score of a colocation; INFINITY (1000000) for a mandatory ordering and 0 for another one
  */
 public record Dependency(
     String constraint,
@@ -42,7 +42,7 @@ public record Dependency(
   /** The type of the constraint. */
   public enum Kind {
     ORDER,
-    /** An order that only forbids to run two actions at the same time. */
+    /** An ordering that only forbids to run two actions at the same time. */
     SERIALIZE,
     COLOCATION
   }
@@ -51,7 +51,7 @@ public record Dependency(
     return Math.abs(score) >= Score.INFINITY;
   }
 
-  /** The relations as the scheduler reads them, without the reverse orders for stopping. */
+  /** The relations as the scheduler reads them, without the reverse orderings for stopping. */
   static ImmutableList<Dependency> all(ClusterState cluster) {
     Preferences preferences = Preferences.of(cluster);
     Set<String> configured =
@@ -71,7 +71,7 @@ public record Dependency(
     return ImmutableList.copyOf(all.values());
   }
 
-  /** An order for "some of these" leads through a point in time, which is no resource. */
+  /** An ordering for "some of these" leads through a point in time, which is no resource. */
   private static Stream<Dependency> orders(List<OrderingConstraint> orders) {
     ListMultimap<String, OrderingConstraint.End> beforePoint = ArrayListMultimap.create();
     orders.stream()

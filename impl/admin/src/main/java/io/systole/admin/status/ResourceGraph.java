@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /**
  * Resources with the nodes on which they run and the constraints between them.
  *
- * @param dependencies the orders, then the colocations
+ * @param dependencies the orderings, then the colocations
  * @param resources those that are part of no other one, in the order of the configuration
  */
 public record ResourceGraph(
@@ -119,7 +119,7 @@ public record ResourceGraph(
             .collect(Collectors.toSet()));
   }
 
-  /** The resources with their nodes and constraints. */
+  /** Asks for the graph, as far as the user may see it. */
   public record Graph() implements CibQuestion<ResourceGraph> {
     @Override
     public Class<ResourceGraph> result() {

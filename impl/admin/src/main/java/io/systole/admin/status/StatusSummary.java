@@ -31,7 +31,7 @@ public final class StatusSummary {
 
   private final Element cib;
 
-  /** By results only: a starting resource is not active yet. */
+  /** The state from finished operations only. A starting resource is not active in it yet. */
   private final ClusterState cluster;
 
   private final ImmutableList<RunningOperation> running;

@@ -34,7 +34,10 @@ import java.util.stream.Stream;
 /** Waits until a cluster has nothing left to do. */
 public final class WaitForIdle {
 
-  /** The DC's rest does not show in the CIB, so it is asked whenever that has been still. */
+  /**
+   * The CIB does not show whether the DC is idle. So the DC is asked when the CIB has not changed
+   * for this long.
+   */
   private static final Duration STILL = Duration.ofSeconds(1);
 
   private static final int MAX_TROUBLES = 10;
@@ -43,7 +46,8 @@ public final class WaitForIdle {
 
   /**
    * Returns once all nodes have joined, and either the scheduler wants nothing to be done or the DC
-   * is at rest. The result of a plan can call for another, which the DC leaves to its next recheck.
+   * is at rest. The second case is needed because a finished plan can call for another plan, which
+   * the DC postpones to its next recheck.
    */
   public static void await(ClusterClient cluster, Duration longest) throws AdminException {
     Element _ = until(cluster, longest, _ -> true);
@@ -170,8 +174,9 @@ public final class WaitForIdle {
   }
 
   /**
-   * Pseudo actions change nothing. A shutdown goes on after the DC has ordered it. The graph lacks
-   * a start, promotion or notification that is under way.
+   * The work that a graph shows. Pseudo actions do not count, because they change nothing. A
+   * shutdown counts even if the DC is idle, because it goes on after the DC has ordered it. Running
+   * operations are read from the CIB, because the graph lacks them.
    */
   static Work work(Element cib, Element graph) {
     if (!nobodyIsComing(cib) || graph.descendants().anyMatch(action -> action.is("crm_event"))) {
@@ -190,8 +195,8 @@ public final class WaitForIdle {
   }
 
   /**
-   * The CIB manager answers for a restricted user. Its answer counts unless the CIB has changed
-   * since.
+   * For a user with access lists, the CIB manager computes the work. That answer is valid only if
+   * the CIB has not changed since.
    */
   private static Work work(ClusterClient cluster, Element cib, Optional<Set<String>> primitives)
       throws AdminException {
@@ -219,7 +224,7 @@ public final class WaitForIdle {
                       .allMatch(part -> rest.attribute(part).equals(cib.attribute(part))))
               .isPresent();
     } catch (AdminException e) {
-      // The controller restarts, or this user may not ask. Then only the scheduler's word counts.
+      // The controller restarts, or this user may not ask. Then the plan alone decides.
       return false;
     }
   }

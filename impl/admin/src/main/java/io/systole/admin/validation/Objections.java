@@ -24,8 +24,8 @@ public record Objections(ImmutableList<String> refusals, ImmutableList<String> w
   public static final Objections NONE = new Objections(ImmutableList.of(), ImmutableList.of());
 
   /**
-   * By these an agent states that a start has to fail. Source: OCF Resource Agent API 1.1. Any
-   * other status may be a habit of the agent, and counts only if the present values pass.
+   * With these exit codes an agent states that a start has to fail. Source: OCF Resource Agent API
+   * 1.1. Any other status may be a habit of the agent, and counts only if the present values pass.
    */
   private static final ImmutableSet<Integer> DEFINITE =
       ImmutableSet.of(
@@ -94,7 +94,7 @@ public record Objections(ImmutableList<String> refusals, ImmutableList<String> w
     return ImmutableList.<String>builder().addAll(refusals).addAll(warnings).build();
   }
 
-  /** The agents' objections to the new values of a {@code <change>}. */
+  /** Asks for the agents' objections to the new values of a {@code <change>}. */
   public record Validated(Element change, long nowEpochSeconds) implements CibQuestion<Objections> {
     @Override
     public Class<Objections> result() {

@@ -59,7 +59,7 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
     List<Finding> loops =
         hasErrors() && of(file, document, true).hasErrors()
             ? List.of()
-            : OrderLoops.in(EffectiveCib.of(document));
+            : OrderingLoops.in(EffectiveCib.of(document));
     return new Verdict(
         file,
         schema,

@@ -35,8 +35,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Finds where an edit meets parts of the CIB that its user cannot see. The holder of the whole CIB
- * computes it.
+ * Finds the parts of the CIB that an edit affects although its user cannot see them. The CIB
+ * manager computes this, because it has the whole CIB.
  *
  * @param shared the ids of visible elements to which hidden ones refer
  */
@@ -125,7 +125,7 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /** The visible elements that an edit has to leave to their hidden users. */
+  /** Asks for the visible elements that hidden elements use. An edit has to keep them. */
   public record Shared() implements CibQuestion<HiddenParts> {
     @Override
     public Class<HiddenParts> result() {
@@ -138,7 +138,7 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /** It is refused if a meta-attribute would not reach the members of a resource. */
+  /** Fails if a new meta-attribute would not take effect for all members of a resource. */
   public record Throughout(String id, String name, String value)
       implements CibQuestion<Visibility.Extent> {
     @Override
@@ -153,7 +153,7 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /** It is refused if the caller could not distinguish the parts of programs from the others. */
+  /** Fails if the caller cannot see which parts of the configuration programs have written. */
   public record Owners() implements CibQuestion<Visibility.Extent> {
     @Override
     public Class<Visibility.Extent> result() {
@@ -211,7 +211,9 @@ public record HiddenParts(Set<String> shared) {
     return found;
   }
 
-  /** It compares no hidden value, so that a refusal confirms no guess. */
+  /**
+   * No hidden value is compared. Otherwise a refusal could confirm a user's guess of that value.
+   */
   private static void check(Setting written, EffectiveSettings before, boolean overruled)
       throws AdminException {
     String name = written.name() + " of " + written.holder();

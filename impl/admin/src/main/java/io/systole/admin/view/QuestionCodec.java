@@ -56,7 +56,10 @@ public final class QuestionCodec {
     return Optional.of(RecordXml.read(question.result(), content(reply.get())));
   }
 
-  /** Messages name a question by its class, without the suffix that avoids a clash of names. */
+  /**
+   * Messages name a question by its class, without the suffix "Question". Only classes whose name
+   * would clash with another have that suffix.
+   */
   private static String name(Class<?> question) {
     return question.getSimpleName().replace("Question", "");
   }

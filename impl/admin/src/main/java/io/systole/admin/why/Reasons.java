@@ -95,7 +95,7 @@ public record Reasons(
             .collect(toImmutableList()));
   }
 
-  /** Why a resource or node is treated as it is. */
+  /** Asks for the reasons about one resource or node. */
   public record WhyQuestion(
       String name, Optional<String> node, Origin origin, List<String> missingControllers)
       implements CibQuestion<Reasons> {

@@ -9,7 +9,7 @@ import io.systole.admin.catalog.ActionDescription;
 import io.systole.admin.catalog.ClusterEdits;
 import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.catalog.ResourceEdits;
-import io.systole.admin.catalog.SiteActions;
+import io.systole.admin.catalog.TicketAndTagActions;
 import java.util.stream.Stream;
 
 /** The actions that the console offers. */
@@ -47,12 +47,12 @@ public final class Actions {
               ClusterEdits.SET_OPTIONS,
               ClusterEdits.UNSET_OPTIONS,
               ClusterEdits.REVERT,
-              SiteActions.GRANT,
-              SiteActions.REVOKE,
-              SiteActions.STANDBY,
-              SiteActions.ACTIVATE,
-              SiteActions.SET_TAG,
-              SiteActions.DELETE_TAG,
+              TicketAndTagActions.GRANT,
+              TicketAndTagActions.REVOKE,
+              TicketAndTagActions.STANDBY,
+              TicketAndTagActions.ACTIVATE,
+              TicketAndTagActions.SET_TAG,
+              TicketAndTagActions.DELETE_TAG,
               AccessActions.SET_ROLE,
               AccessActions.SET_USER,
               AccessActions.SET_GROUP,

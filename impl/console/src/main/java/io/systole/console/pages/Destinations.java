@@ -25,13 +25,13 @@ final class Destinations {
 
   private final Visit visit;
   private final Situation now;
-  private final Supplier<Offers> offers;
+  private final Supplier<PermittedActions> offers;
   private final Supplier<Boolean> readsJournals;
 
   private Destinations(Visit visit) {
     this.visit = visit;
     now = visit.now();
-    offers = Suppliers.memoize(() -> new Offers(visit));
+    offers = Suppliers.memoize(() -> new PermittedActions(visit));
     readsJournals = Suppliers.memoize(() -> offers.get().readsJournals());
   }
 

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 
 /**
- * A snapshot of the store that was found to be whole. It is read again at each use, since it may be
+ * A snapshot of the store that has passed its check. It is read again at each use, since it may be
  * larger than the memory of a command.
  *
  * @param name for messages
@@ -47,7 +47,7 @@ public record SavedStore(String name, Source source, SnapshotFile.Summary summar
   /**
    * Writes a snapshot in one step, with mode 0600.
    *
-   * @param local whether this node's copy will do, which may be old
+   * @param local whether to take this node's copy, which may be old
    */
   public static SavedStore save(Session session, Path file, boolean local) throws AdminException {
     Path target = file.toAbsolutePath();

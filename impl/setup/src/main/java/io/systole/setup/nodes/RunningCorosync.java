@@ -17,7 +17,7 @@ import java.util.Optional;
 /** The Corosync of this node's cluster, whose list of nodes is about to change. */
 record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles files) {
 
-  /** A reload reaches the other nodes as a message, which has no event for a script. */
+  /** This script polls for the new list, because Corosync has no event for the end of a reload. */
   private static final String AWAIT_RELOAD =
       """
       for try in $(seq 50); do
@@ -29,7 +29,7 @@ record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles file
       exit 1
       """;
 
-  /** An edit of the list, which changes nothing in a file that has it already. */
+  /** An edit of the list of nodes. Applying it a second time changes nothing. */
   @FunctionalInterface
   interface Edit {
     CorosyncNodes apply(CorosyncNodes before) throws AdminException;

@@ -112,16 +112,16 @@ public record ApplyCommand(Function<Context, WantedConfiguration.Parser> parser)
     context.terminal().line("version " + applied.version());
     applied
         .revert()
-        .ifPresent(order ->
+        .ifPresent(revert ->
             context
                 .terminal()
                 .line(
                     "The cluster goes back at "
-                        + Instant.ofEpochSecond(order.deadline())
+                        + Instant.ofEpochSecond(revert.deadline())
                         + " unless these run then: "
-                        + (order.services().isEmpty()
+                        + (revert.services().isEmpty()
                             ? "none"
-                            : String.join(", ", order.services()))));
+                            : String.join(", ", revert.services()))));
   }
 
   private static ExitCode confirm(Context context, CommandLine line) throws AdminException {

@@ -1,7 +1,7 @@
 package io.systole.tools.configuration;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.catalog.SiteActions;
+import io.systole.admin.catalog.TicketAndTagActions;
 import io.systole.admin.listing.TagList;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.DescribedEdit;
@@ -17,7 +17,7 @@ public final class TagCommands {
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
         new DescribedEdit(
-            SiteActions.SET_TAG,
+            TicketAndTagActions.SET_TAG,
             usage ->
                 usage
                     .description(
@@ -25,7 +25,7 @@ public final class TagCommands {
                             + " resources. An existing tag gets exactly these members.")
                     .example("shop web db", "lets constraints say shop for web and db")),
         new DescribedEdit(
-            SiteActions.DELETE_TAG,
+            TicketAndTagActions.DELETE_TAG,
             usage ->
                 usage
                     .description(

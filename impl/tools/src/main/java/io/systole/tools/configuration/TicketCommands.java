@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.TicketChange;
 import io.systole.admin.catalog.ActionDescription;
-import io.systole.admin.catalog.SiteActions;
+import io.systole.admin.catalog.TicketAndTagActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.listing.TicketList;
 import io.systole.tools.command.ActionSyntax;
@@ -25,24 +25,24 @@ public final class TicketCommands {
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
         new Change(
-            SiteActions.GRANT,
+            TicketAndTagActions.GRANT,
             "is granted",
             "The resources that need it start. This cluster cannot see whether another"
                 + " site has the ticket, so the command asks.",
             Optional.of("Are you sure that no other site has it?")),
         new Change(
-            SiteActions.REVOKE,
+            TicketAndTagActions.REVOKE,
             "is revoked",
             "The loss-policy of its constraints applies at once: resources stop, or"
                 + " their nodes are fenced. The command shows the plan and asks.",
             Optional.of("Revoke it?")),
         new Change(
-            SiteActions.STANDBY,
+            TicketAndTagActions.STANDBY,
             "is in standby",
             "They stop or are demoted, without a fencing. The site keeps the ticket.",
             Optional.empty()),
         new Change(
-            SiteActions.ACTIVATE,
+            TicketAndTagActions.ACTIVATE,
             "is active",
             "Its resources start again if it is granted.",
             Optional.empty()),

@@ -22,7 +22,7 @@ import org.apache.commons.cli.CommandLine;
 /**
  * {@code systole lock} and {@code systole elect}.
  *
- * @param elect whether it stands again after a loss
+ * @param elect whether the command campaigns again after it has lost the lock
  */
 record LockCommand(boolean elect) implements StoreTool {
   private static final Duration LEASE = Duration.ofSeconds(20);

@@ -31,7 +31,7 @@ final class FenceTestCommand implements Command {
   private static final Duration AGENT_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration RETURN_TIMEOUT = Duration.ofMinutes(10);
 
-  /** The timeout of devices that are configured with none, as the cluster would give it. */
+  /** The timeout that the cluster would use for a device without a timeout of its own. */
   private static final Duration FENCING_TIMEOUT = Duration.ofSeconds(60);
 
   @Override

@@ -144,7 +144,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, LooksB
     private final Context context;
     private final CommandLine line;
 
-    /** The last CIB, if its text has times that grow. */
+    /** The last CIB, if its status shows elapsed times and so has to be drawn again. */
     private Optional<Element> timed = Optional.empty();
 
     Screen(Context context, CommandLine line) {

@@ -21,8 +21,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 
-/** Finds order constraints that make an action wait for itself. Orders within groups count too. */
-public final class OrderLoops {
+/**
+ * Finds order constraints that make an action wait for itself. Orderings within groups count too.
+ */
+public final class OrderingLoops {
 
   private static final ImmutableList<Task> TASKS =
       ImmutableList.of(Task.START, Task.PROMOTE, Task.DEMOTE, Task.STOP);
@@ -32,7 +34,7 @@ public final class OrderLoops {
 
   private final MutableGraph<Point> waits = GraphBuilder.directed().allowsSelfLoops(true).build();
 
-  private OrderLoops() {}
+  private OrderingLoops() {}
 
   /** An error for each constraint on a loop. */
   public static List<Finding> in(Element cib) {
@@ -46,7 +48,7 @@ public final class OrderLoops {
     ClusterState cluster =
         ClusterState.read(
             cib.withoutChildren(part -> part.is("status")), SavedCib.now(cib), Origin.SAVED);
-    Set<String> looping = new OrderLoops().looping(cluster);
+    Set<String> looping = new OrderingLoops().looping(cluster);
     return constraints.stream()
         .filter(one -> looping.contains(one.id()))
         .map(one ->

@@ -8,7 +8,7 @@ import io.systole.admin.edits.SetTag;
 import java.util.List;
 
 /** The actions on tickets and tags. */
-public final class SiteActions {
+public final class TicketAndTagActions {
 
   private static final ActionField TICKET =
       ActionField.argument("ticket", Shape.REQUIRED, "TICKET", "The name of the ticket.");
@@ -44,7 +44,7 @@ public final class SiteActions {
           List.of(TAGS),
           values -> new DeleteTags(values.all(TAGS)));
 
-  private SiteActions() {}
+  private TicketAndTagActions() {}
 
   private static ActionDescription<TicketChange> ticket(TicketChange.Verb verb, String summary) {
     return new ActionDescription<>(

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Finds the actions that a user may take, from their descriptions alone. An action is tried on a
  * copy with the values of its link. If these make no change, the user's rights to its object count.
  */
-final class Offers {
+final class PermittedActions {
   /** A page spends no more time on trials. Its next update goes on with the rest. */
   private static final Duration BUDGET = Duration.ofSeconds(1);
 
@@ -40,7 +40,7 @@ final class Offers {
   private final Supplier<String> configuration;
   private final Stopwatch spent;
 
-  Offers(Visit visit) {
+  PermittedActions(Visit visit) {
     this.visit = visit;
     spent = Stopwatch.createStarted(visit.request().site().ticker());
     rights = rights(visit);
