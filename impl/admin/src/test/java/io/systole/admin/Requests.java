@@ -86,7 +86,8 @@ public final class Requests {
   }
 
   public static Action<ResourceControl.Placed> place(boolean ban, String id, String node) {
-    return ResourceControl.place(ban, id, node, Instant.now());
+    return ResourceControl.place(
+        ban, id, node, new ResourceControl.Term(Instant.now(), Optional.empty()));
   }
 
   public static Restart restart(String id) {
@@ -112,7 +113,7 @@ public final class Requests {
   public static AddConstraint constraint(String kind, String subjects, String settings)
       throws AdminException {
     return new AddConstraint(
-        AddConstraint.Type.named(kind), words(subjects), Optional.empty(), pairs(settings));
+        AddConstraint.Type.named(kind), words(subjects), Optional.empty(), pairs(settings), true);
   }
 
   public static SetOptions options(String pairs) throws AdminException {

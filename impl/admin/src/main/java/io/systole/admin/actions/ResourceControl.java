@@ -99,11 +99,6 @@ public final class ResourceControl {
   }
 
   /** Makes a resource prefer a node above all, or with {@code ban} keeps it away from that node. */
-  public static Action<Placed> place(boolean ban, String id, String node, Instant now) {
-    return place(ban, id, node, new Term(now, Optional.empty()));
-  }
-
-  /** The same for a term. */
   public static Action<Placed> place(boolean ban, String id, String node, Term term) {
     return target -> {
       Element _ = resource(target, id);

@@ -37,14 +37,6 @@ public record AddConstraint(
     boolean chain)
     implements ConfigurationEdit {
 
-  public AddConstraint(
-      Type type,
-      ImmutableList<String> subjects,
-      Optional<String> rule,
-      ImmutableMap<String, String> settings) {
-    this(type, subjects, rule, settings, true);
-  }
-
   static final String SCORE = "score";
   static final String SCORE_ATTRIBUTE = "score-attribute";
 

@@ -28,17 +28,12 @@ public record Replay(Plan explained, boolean faithful) {
       return new Replay(
           Forecast.explained(snapshot.cib(), snapshot.summary().nowSeconds(), Origin.LIVE), true);
     }
-    Plan plan = planner(snapshot).explaining().plan(EffectiveCib.of(snapshot.cib()));
+    // Plans as the DC did: at its time, with its ages of failures, and beside its operations.
+    Plan plan =
+        LivePlan.reading(cib -> read(snapshot, cib))
+            .explaining()
+            .plan(EffectiveCib.of(snapshot.cib()));
     return new Replay(plan, plan.graph().toXml().digest().toString().equals(graph));
-  }
-
-  /** Plans as the DC did: at its time, with its ages of failures, and beside its operations. */
-  public static Plan live(Snapshot snapshot) {
-    return planner(snapshot).plan(EffectiveCib.of(snapshot.cib()));
-  }
-
-  private static LivePlan planner(Snapshot snapshot) {
-    return LivePlan.reading(cib -> read(snapshot, cib));
   }
 
   /** Whether a plan has the steps that the DC has recorded. */

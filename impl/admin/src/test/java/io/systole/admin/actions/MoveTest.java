@@ -54,12 +54,14 @@ final class MoveTest {
   @Test
   void aLaterMoveReplacesTheTimeOfAnEarlierOne() throws Exception {
     SimulatedCluster cluster = SimulatedCluster.running("<p id='a'/>");
-    cluster.apply(ResourceControl.place(false, "a", "n2", now));
+    cluster.apply(
+        ResourceControl.place(false, "a", "n2", new ResourceControl.Term(now, Optional.empty())));
     Element lasting = cluster.configured();
     cluster.apply(ResourceControl.place(true, "a", "n2", term("1h")));
     cluster.apply(ResourceControl.place(false, "a", "n2", term("1h")));
     cluster.exports("+date_expression", "-cli-ban");
-    cluster.apply(ResourceControl.place(false, "a", "n2", now));
+    cluster.apply(
+        ResourceControl.place(false, "a", "n2", new ResourceControl.Term(now, Optional.empty())));
     assertEquals(lasting, cluster.configured());
   }
 

@@ -225,7 +225,8 @@ final class ObjectsTest {
     for (AddConstraint wrong :
         List.of(constraint("order", "a", ""), constraint("location", "a n1", ""))) {
       cluster.refuses(
-          new AddConstraint(wrong.type(), wrong.subjects(), Optional.of("defined x"), pairs("")),
+          new AddConstraint(
+              wrong.type(), wrong.subjects(), Optional.of("defined x"), pairs(""), true),
           "do not fit");
     }
     cluster.apply(new AddElement("tags", ShortXml.xml("<tag id='t'><obj_ref id='a'/></tag>")));
@@ -276,7 +277,11 @@ final class ObjectsTest {
 
   private static AddConstraint located(String rule) throws AdminException {
     return new AddConstraint(
-        AddConstraint.Type.LOCATION, words("a"), Optional.of(rule), pairs("score=7 role=Promoted"));
+        AddConstraint.Type.LOCATION,
+        words("a"),
+        Optional.of(rule),
+        pairs("score=7 role=Promoted"),
+        true);
   }
 
   private static AddFenceLevel level(String target, int index, String device) {

@@ -198,7 +198,8 @@ final class PromiseTest {
               AddConstraint.Type.LOCATION,
               words("a"),
               Optional.of("site eq " + value),
-              pairs("id=l" + value.length()));
+              pairs("id=l" + value.length()),
+              true);
       edit.edit(replay);
       cluster.apply(edit);
     }

@@ -105,7 +105,7 @@ final class ReplayLawTest {
       }
       Snapshot snapshot = next();
       Replay replay = Replay.of(snapshot);
-      assertEquals(graph, Replay.live(snapshot).graph().toXml(), "seed " + seed);
+      assertEquals(graph, Replay.of(snapshot).explained().graph().toXml(), "seed " + seed);
       assertTrue(replay.faithful(), "seed " + seed);
       assertTrue(Replay.hasDecisionsOf(snapshot, replay.explained()), "seed " + seed);
       Element byDate = graph(cib, CibGenerator.NOW);

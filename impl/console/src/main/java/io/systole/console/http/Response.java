@@ -2,8 +2,6 @@ package io.systole.console.http;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.io.ByteSource;
-import io.systole.xml.Element;
-import io.systole.xml.Xml;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -34,10 +32,6 @@ public record Response(
 
   public static Response json(String document) {
     return of("application/json", document + "\n");
-  }
-
-  public static Response svg(Element picture) {
-    return of("image/svg+xml", Xml.writeIndented(picture));
   }
 
   /** Sends the browser to a path of this console. */
