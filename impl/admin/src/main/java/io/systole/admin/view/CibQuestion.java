@@ -2,7 +2,6 @@ package io.systole.admin.view;
 
 import io.systole.admin.AdminException;
 import io.systole.node.access.CibQuestions;
-import io.systole.scheduler.state.Origin;
 
 /**
  * A question whose answer depends on the whole CIB. A caller who may read all of it computes the
