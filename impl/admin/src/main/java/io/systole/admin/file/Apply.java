@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
+import io.systole.admin.change.Unchecked;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.cib.Forecast;
 import io.systole.admin.cib.Running;
@@ -152,6 +153,11 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
             .filter(wantedThen::contains)
             .distinct()
             .collect(ImmutableList.toImmutableList()));
+  }
+
+  /** Restores the configuration of a backup. It is forced, and no agent checks it. */
+  public static Action<Applied> restoring(Element cib) throws AdminException {
+    return new Unchecked<>(new Apply(WantedConfiguration.ofXml(cib), Optional.empty()).forced());
   }
 
   /** Cancels the pending revert, and returns whether there was one. */

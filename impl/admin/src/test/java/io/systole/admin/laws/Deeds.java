@@ -57,8 +57,6 @@ import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.setup.backup.Backup;
-import io.systole.setup.backup.ConfigurationRestore;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.Instant;
@@ -344,13 +342,7 @@ record Deeds(Element cib, String id, String node, String other) {
 
   private List<Deed> ofWholeCluster() throws AdminException {
     Set<String> one = Set.of(node);
-    Backup backup =
-        new Backup(
-            new Backup.Origin("law", Instant.EPOCH, ""),
-            earlier().withoutChildren(part -> part.is("status")),
-            ImmutableList.of(),
-            ImmutableList.of(),
-            Optional.empty());
+    Element backup = earlier().withoutChildren(part -> part.is("status"));
     return List.of(
         Deed.setting("drain", drain(true, false), one, "attribute:standby=true"),
         Deed.setting("forced drain", drain(true, true), one, "attribute:standby=true"),
@@ -358,7 +350,7 @@ record Deeds(Element cib, String id, String node, String other) {
         Deed.setting("revert", new Revert("1", false), one, "attribute:standby=true"),
         Deed.setting(
             "restore",
-            target -> new ConfigurationRestore(target.session(), backup).action().perform(target),
+            target -> Apply.restoring(backup).perform(target),
             one,
             "attribute:standby=true"),
         Deed.of(

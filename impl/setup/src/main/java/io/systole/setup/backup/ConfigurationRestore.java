@@ -4,13 +4,10 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.Session;
-import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Expectation;
 import io.systole.admin.change.Preview;
-import io.systole.admin.change.Unchecked;
 import io.systole.admin.file.Apply;
-import io.systole.admin.file.WantedConfiguration;
 import io.systole.admin.secrets.SecretCopies;
 import io.systole.cib.CibVersion;
 import io.systole.node.config.NodeConfiguration;
@@ -18,7 +15,6 @@ import io.systole.node.secrets.Secrets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Gives a running cluster the secrets and the configuration of a backup. Its nodes stay. */
 public record ConfigurationRestore(Session session, Backup backup) {
@@ -57,7 +53,8 @@ public record ConfigurationRestore(Session session, Backup backup) {
               self.cluster()),
           "Two clusters must not run the same services. Add --force if the other one is gone.");
     }
-    Changes.Done<Apply.Applied> planned = Changes.preview(session, action(), now);
+    Changes.Done<Apply.Applied> planned =
+        Changes.preview(session, Apply.restoring(backup.cib()), now);
     return new Outlook(
         planned.preview().orElseThrow(),
         backup.secrets().stream()
@@ -84,13 +81,9 @@ public record ConfigurationRestore(Session session, Backup backup) {
             Kind.CANNOT_CREATE, String.valueOf(e.getMessage()), "Run this as root.");
       }
     }
-    return Changes.applyAsPreviewed(session, action(), outlook.preview().basis()).version();
-  }
-
-  /** The change of the configuration alone. */
-  public Action<Apply.Applied> action() throws AdminException {
-    return new Unchecked<>(
-        new Apply(WantedConfiguration.ofXml(backup.cib()), Optional.empty()).forced());
+    return Changes.applyAsPreviewed(
+            session, Apply.restoring(backup.cib()), outlook.preview().basis())
+        .version();
   }
 
   private static boolean has(Secrets secrets, SecretCopies.Secret secret) {
