@@ -9,6 +9,7 @@ import io.systole.admin.actions.Restart;
 import io.systole.admin.actions.StopFirst;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.change.Action;
+import io.systole.admin.cib.Pairs;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.edits.CloneResource;
 import io.systole.admin.edits.CreateResource;
@@ -16,7 +17,6 @@ import io.systole.admin.edits.DeleteResources;
 import io.systole.admin.edits.GroupPosition;
 import io.systole.admin.edits.GroupResources;
 import io.systole.admin.edits.OperationSettings;
-import io.systole.admin.edits.Pairs;
 import io.systole.admin.edits.RenameResource;
 import io.systole.admin.edits.ResourceSettings;
 import io.systole.admin.edits.SetNodeAttributes;
@@ -86,7 +86,8 @@ public final class Requests {
   }
 
   public static Action<ResourceControl.Placed> place(boolean ban, String id, String node) {
-    return ResourceControl.place(ban, id, node, Instant.now());
+    return ResourceControl.place(
+        ban, id, node, new ResourceControl.Term(Instant.now(), Optional.empty()));
   }
 
   public static Restart restart(String id) {
@@ -112,7 +113,7 @@ public final class Requests {
   public static AddConstraint constraint(String kind, String subjects, String settings)
       throws AdminException {
     return new AddConstraint(
-        AddConstraint.Type.named(kind), words(subjects), Optional.empty(), pairs(settings));
+        AddConstraint.Type.named(kind), words(subjects), Optional.empty(), pairs(settings), true);
   }
 
   public static SetOptions options(String pairs) throws AdminException {

@@ -3,12 +3,14 @@ package io.systole.tools;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ListMultimap;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Usage;
 import java.util.Collection;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** Help as text, made from the commands' own tables. */
-public final class Help {
+final class Help {
 
   private static final int LEFT = 30;
   private static final int WIDTH = 96;
@@ -52,7 +54,7 @@ public final class Help {
   }
 
   static String of(Command command) {
-    Command.Usage usage = command.usage();
+    Usage usage = command.usage();
     StringBuilder out = new StringBuilder();
     out.append("usage: systole ").append(usage.words());
     if (!usage.arguments().isEmpty()) {
@@ -69,7 +71,7 @@ public final class Help {
     }
     if (!usage.examples().isEmpty()) {
       out.append("\nexamples:\n");
-      for (Command.Example example : usage.examples()) {
+      for (Usage.Example example : usage.examples()) {
         out.append("  ").append(example.line()).append("\n      ").append(example.effect());
         out.append('\n');
       }
@@ -78,7 +80,7 @@ public final class Help {
   }
 
   /** The help of a command that goes by a name of its own. */
-  public static String ofProgram(String name, String summary, Options options) {
+  static String ofProgram(String name, String summary, Options options) {
     StringBuilder out = new StringBuilder();
     out.append("usage: ").append(name).append(" OPTION...\n\n").append(summary).append("\n\n");
     out.append("options:\n");
@@ -90,7 +92,7 @@ public final class Help {
 
   private static void listing(Collection<Command> commands, StringBuilder out) {
     for (Command command : commands) {
-      Command.Usage usage = command.usage();
+      Usage usage = command.usage();
       ShortForm form = SHORT_FORMS.get(usage.words());
       if (form != null) {
         entry(usage.words() + " " + form.arguments(), form.summary(), out);

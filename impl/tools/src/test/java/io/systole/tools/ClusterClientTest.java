@@ -5,14 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
-import io.systole.admin.Session;
 import io.systole.admin.access.ClusterClient;
+import io.systole.admin.access.Session;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.IpcServer;
 import io.systole.ipc.Peer;
 import io.systole.ipc.ServerHandler;
 import io.systole.ipc.ServerOptions;
+import io.systole.tools.command.ExitCode;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,10 +7,12 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
+import io.systole.admin.cib.Running;
 import io.systole.admin.status.ClusterStatus;
-import io.systole.admin.status.Running;
+import io.systole.admin.status.WaitForIdle;
 import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
 import io.systole.admin.view.Visibility;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.ClusterOptions;
@@ -66,7 +68,7 @@ public record Outcome(
   public static Outcome await(Session session, Expectation expectation, Duration limit)
       throws AdminException {
     Stopwatch spent = Stopwatch.createStarted();
-    Element cib = session.idle(Outcome::hasFormed, limit);
+    Element cib = session.await(new WaitForIdle.Idle(Outcome::hasFormed, limit));
     List<AwaitedPromotion> awaited = AwaitedPromotion.in(Services.present(cib), expectation);
     while (!awaited.isEmpty()) {
       List<AwaitedPromotion> before = awaited;
@@ -79,22 +81,25 @@ public record Outcome(
               .orElseThrow();
       try {
         cib =
-            session.idle(
-                now -> !AwaitedPromotion.in(Services.present(now), expectation).equals(before),
-                Comparators.min(patience, limit.minus(spent.elapsed())));
+            session.await(
+                new WaitForIdle.Idle(
+                    now -> !AwaitedPromotion.in(Services.present(now), expectation).equals(before),
+                    Comparators.min(patience, limit.minus(spent.elapsed()))));
         awaited = AwaitedPromotion.in(Services.present(cib), expectation);
       } catch (AdminException e) {
         if (e.kind() != AdminException.Kind.TIMEOUT) {
           throw e;
         }
-        // The agent has had its time. A promotion that has begun meanwhile may still end.
+        // The time for a promotion score is over. A promotion that has begun meanwhile may still
+        // end.
         cib =
-            session.idle(
-                Outcome::hasFormed, Comparators.max(LAST_LOOK, limit.minus(spent.elapsed())));
+            session.await(
+                new WaitForIdle.Idle(
+                    Outcome::hasFormed, Comparators.max(LAST_LOOK, limit.minus(spent.elapsed()))));
         awaited = List.of();
       }
     }
-    return new CibQuestion.Reached(expectation).ask(session.cib(), cib);
+    return session.cib().ask(new Reached(expectation), cib);
   }
 
   /** A cluster that lists no node yet has nothing to do. Access lists may hide the nodes. */
@@ -108,7 +113,7 @@ public record Outcome(
     return of(cluster, expectation, Visibility.of(cluster.cib(), cluster.cib()));
   }
 
-  /** The outcome as a user may learn it. */
+  /** The outcome without the parts that a user may not see. */
   public static Outcome of(ClusterState cluster, Expectation expectation, Visibility visibility) {
     Set<String> concerned = expectation.resources();
     Set<Resource> tops =
@@ -134,9 +139,22 @@ public record Outcome(
         Goal.missed(Goal.visible(expectation.goals(), visibility), cluster));
   }
 
+  /** Asks for the outcome of an action. */
+  public record Reached(Expectation expectation) implements CibQuestion<Outcome> {
+    @Override
+    public Class<Outcome> result() {
+      return Outcome.class;
+    }
+
+    @Override
+    public Outcome answer(CibView view) {
+      return Outcome.of(Services.present(view.whole()), expectation, view.visibility());
+    }
+  }
+
   /**
-   * A stop takes its dependents along. A ban or an offline node may take instances away, but a
-   * failure may not.
+   * The dependents of a stopped resource are meant to stop too. A clone may lack instances because
+   * of a ban or an offline node, but not because of a failure.
    */
   private static Service service(
       ClusterState cluster, Resource top, HealthState state, boolean stops) {

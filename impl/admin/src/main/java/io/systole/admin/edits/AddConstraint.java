@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.cib.CibFragments;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,14 +36,6 @@ public record AddConstraint(
     ImmutableMap<String, String> settings,
     boolean chain)
     implements ConfigurationEdit {
-
-  public AddConstraint(
-      Type type,
-      ImmutableList<String> subjects,
-      Optional<String> rule,
-      ImmutableMap<String, String> settings) {
-    this(type, subjects, rule, settings, true);
-  }
 
   static final String SCORE = "score";
   static final String SCORE_ATTRIBUTE = "score-attribute";

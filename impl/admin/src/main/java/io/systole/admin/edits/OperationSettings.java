@@ -13,12 +13,14 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.cib.Pairs;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.options.FailurePolicy;
 import io.systole.cib.options.OperationOption;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.options.SetKind;
 import io.systole.cib.values.Values;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Role;
 import io.systole.xml.Element;
 import java.util.List;
@@ -136,7 +138,7 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
             "name",
             name,
             "interval",
-            name.equals("monitor") ? DEFAULT_INTERVAL : "0s");
+            Task.of(name) == Task.MONITOR ? DEFAULT_INTERVAL : "0s");
     return withAll(
         primitive, Stream.concat(all(primitive).stream(), Stream.of(written(draft, op))).toList());
   }

@@ -5,8 +5,8 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import io.systole.admin.status.Running;
-import io.systole.admin.status.RunningOperation;
+import io.systole.admin.cib.Running;
+import io.systole.admin.progress.RunningOperation;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.DurationSection;
 import io.systole.cib.history.DurationSection.Key;
@@ -52,9 +52,7 @@ public final class Timing implements Playthrough.Conditions {
     byNode = DurationSection.all(cluster.cib());
     byNode.values().forEach(one -> one.millis().forEach(this::longest));
     Map<Key, Long> recorded = ImmutableMap.copyOf(anywhere);
-    cluster.cib().child("status").stream()
-        .flatMap(status -> status.children("node_state").stream())
-        .forEach(this::readHistory);
+    NodeState.all(cluster.cib()).forEach(state -> readHistory(state.element()));
     anywhere.putAll(recorded);
     for (RunningOperation one : running) {
       elapsedMillis.put(

@@ -3,13 +3,14 @@ package io.systole.admin.file;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
-import io.systole.admin.plan.Forecast;
-import io.systole.admin.status.Running;
+import io.systole.admin.change.Unchecked;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.Running;
 import io.systole.admin.validation.AgentCheck;
-import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.HiddenParts;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.cib.configuration.ConfigurationMerge;
@@ -62,15 +63,17 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
       throw AdminException.usage(
           "only a running cluster can revert a change", "Unset CIB_file and CIB_shadow.");
     }
-    var _ = new CibQuestion.Owners().askIfRestricted(target.session().cib());
+    var _ = target.session().cib().askIfRestricted(new HiddenParts.Owners());
     Element file = wanted.on(target);
     Element merged = merged(target, file);
     target.tolerate(_ -> force);
     List<CibEdit> edits = new ArrayList<>(ConfigurationEdits.between(target.cib(), merged));
     Optional<PendingRevert> revert =
-        revertAfter.filter(_ -> !edits.isEmpty()).map(time -> order(target.cib(), merged, time));
+        revertAfter
+            .filter(_ -> !edits.isEmpty())
+            .map(time -> pendingRevert(target.cib(), merged, time));
     if (revert.isPresent()) {
-      requireSoundBasis(target.cib());
+      requireRecoveryFromLastChange(target.cib());
       edits.addAll(revert.get().edits());
     }
     Set<String> known =
@@ -105,9 +108,10 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
   }
 
   /**
-   * A second order leads back to the present configuration, so that has to have passed the first.
+   * Refuses a second automatic revert until the first change is healthy. The second revert would
+   * restore the present configuration, so that configuration must be known to work.
    */
-  private static void requireSoundBasis(Element cib) throws AdminException {
+  private static void requireRecoveryFromLastChange(Element cib) throws AdminException {
     List<String> guarded =
         PendingRevert.of(cib).map(PendingRevert::services).orElse(ImmutableList.of());
     ClusterState cluster = Services.present(cib);
@@ -127,7 +131,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
   }
 
   /** Services that the file deletes or stops on purpose do not count. */
-  private static PendingRevert order(Element before, Element after, Duration time) {
+  private static PendingRevert pendingRevert(Element before, Element after, Duration time) {
     ClusterState now = Services.present(before);
     Map<String, Boolean> working = Services.working(now);
     Set<String> running =
@@ -138,7 +142,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     ClusterState then = Services.present(after);
     Set<String> wantedThen = Services.working(then).keySet();
     long deadline = now.now() + time.toSeconds();
-    // The cluster recognises a new order only by its values.
+    // The cluster recognises a new pending revert only by its values.
     boolean taken = PendingRevert.of(before).filter(old -> old.deadline() == deadline).isPresent();
     // A service is followed by its primitives, since the file may put them into a new group.
     return new PendingRevert(
@@ -149,6 +153,11 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
             .filter(wantedThen::contains)
             .distinct()
             .collect(ImmutableList.toImmutableList()));
+  }
+
+  /** Restores the configuration of a backup. It is forced, and no agent checks it. */
+  public static Action<Applied> restoring(Element cib) throws AdminException {
+    return new Unchecked<>(new Apply(WantedConfiguration.ofXml(cib), Optional.empty()).forced());
   }
 
   /** Cancels the pending revert, and returns whether there was one. */

@@ -7,9 +7,9 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Action;
+import io.systole.admin.cib.Running;
 import io.systole.admin.edits.DeleteResources;
 import io.systole.admin.plan.Course;
-import io.systole.admin.status.Running;
 import io.systole.cib.edit.CibEdit;
 import io.systole.scheduler.state.Origin;
 import io.systole.testing.cibs.ShortXml;
@@ -54,12 +54,14 @@ final class MoveTest {
   @Test
   void aLaterMoveReplacesTheTimeOfAnEarlierOne() throws Exception {
     SimulatedCluster cluster = SimulatedCluster.running("<p id='a'/>");
-    cluster.apply(ResourceControl.place(false, "a", "n2", now));
+    cluster.apply(
+        ResourceControl.place(false, "a", "n2", new ResourceControl.Term(now, Optional.empty())));
     Element lasting = cluster.configured();
     cluster.apply(ResourceControl.place(true, "a", "n2", term("1h")));
     cluster.apply(ResourceControl.place(false, "a", "n2", term("1h")));
     cluster.exports("+date_expression", "-cli-ban");
-    cluster.apply(ResourceControl.place(false, "a", "n2", now));
+    cluster.apply(
+        ResourceControl.place(false, "a", "n2", new ResourceControl.Term(now, Optional.empty())));
     assertEquals(lasting, cluster.configured());
   }
 

@@ -20,23 +20,22 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.actions.Revert;
 import io.systole.admin.actions.Switchover;
 import io.systole.admin.actions.TicketChange;
 import io.systole.admin.attributes.Tickets;
-import io.systole.admin.backup.Backup;
-import io.systole.admin.backup.ConfigurationRestore;
 import io.systole.admin.change.Action;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.Pairs;
+import io.systole.admin.cib.Running;
 import io.systole.admin.edits.AddFenceLevel;
 import io.systole.admin.edits.AssignRoles;
 import io.systole.admin.edits.CreateAlert;
 import io.systole.admin.edits.DeleteAcls;
 import io.systole.admin.edits.DeleteObjects;
 import io.systole.admin.edits.LevelTarget;
-import io.systole.admin.edits.Pairs;
 import io.systole.admin.edits.SetAclRole;
 import io.systole.admin.edits.SetOptions;
 import io.systole.admin.edits.SetTag;
@@ -49,7 +48,6 @@ import io.systole.admin.listing.TicketList;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.nodes.NodeFencing;
-import io.systole.admin.status.Running;
 import io.systole.cib.PromotionAttributes;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.options.References;
@@ -344,13 +342,7 @@ record Deeds(Element cib, String id, String node, String other) {
 
   private List<Deed> ofWholeCluster() throws AdminException {
     Set<String> one = Set.of(node);
-    Backup backup =
-        new Backup(
-            new Backup.Origin("law", Instant.EPOCH, ""),
-            earlier().withoutChildren(part -> part.is("status")),
-            ImmutableList.of(),
-            ImmutableList.of(),
-            Optional.empty());
+    Element backup = earlier().withoutChildren(part -> part.is("status"));
     return List.of(
         Deed.setting("drain", drain(true, false), one, "attribute:standby=true"),
         Deed.setting("forced drain", drain(true, true), one, "attribute:standby=true"),
@@ -358,7 +350,7 @@ record Deeds(Element cib, String id, String node, String other) {
         Deed.setting("revert", new Revert("1", false), one, "attribute:standby=true"),
         Deed.setting(
             "restore",
-            target -> new ConfigurationRestore(target.session(), backup).action().perform(target),
+            target -> Apply.restoring(backup).perform(target),
             one,
             "attribute:standby=true"),
         Deed.of(

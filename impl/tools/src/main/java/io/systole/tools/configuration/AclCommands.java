@@ -3,13 +3,13 @@ package io.systole.tools.configuration;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
+import io.systole.admin.access.Session;
 import io.systole.admin.catalog.AccessActions;
 import io.systole.admin.listing.AclList;
-import io.systole.tools.Command;
-import io.systole.tools.DescribedEdit;
-import io.systole.tools.ListCommand;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.DescribedEdit;
+import io.systole.tools.command.ListCommand;
+import io.systole.tools.command.Usage;
 import java.util.List;
 
 /** {@code systole acl ...}. */
@@ -52,9 +52,8 @@ public final class AclCommands {
                     .description("Users and groups lose a role that is deleted.")
                     .example("alice", "takes all of alice's own roles away")),
         new ListCommand<>(
-            new UsageBuilder("acl list", "", "List the roles, users and groups of the access lists")
-                .example("", "prints the kind, the id, and the permissions or roles")
-                .build(),
+            new Usage("acl list", "", "List the roles, users and groups of the access lists")
+                .example("", "prints the kind, the id, and the permissions or roles"),
             AclList.class,
             AclCommands::read,
             list -> list.entries().stream().map(AclCommands::row)));

@@ -1,12 +1,12 @@
 package io.systole.tools.configuration;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.catalog.SiteActions;
+import io.systole.admin.catalog.TicketAndTagActions;
 import io.systole.admin.listing.TagList;
-import io.systole.tools.Command;
-import io.systole.tools.DescribedEdit;
-import io.systole.tools.ListCommand;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.DescribedEdit;
+import io.systole.tools.command.ListCommand;
+import io.systole.tools.command.Usage;
 import java.util.List;
 
 /** {@code systole tag ...}. */
@@ -17,7 +17,7 @@ public final class TagCommands {
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
         new DescribedEdit(
-            SiteActions.SET_TAG,
+            TicketAndTagActions.SET_TAG,
             usage ->
                 usage
                     .description(
@@ -25,16 +25,15 @@ public final class TagCommands {
                             + " resources. An existing tag gets exactly these members.")
                     .example("shop web db", "lets constraints say shop for web and db")),
         new DescribedEdit(
-            SiteActions.DELETE_TAG,
+            TicketAndTagActions.DELETE_TAG,
             usage ->
                 usage
                     .description(
                         "Its resources stay. It is refused while a constraint names the tag.")
                     .example("shop", "removes the tag shop")),
         new ListCommand<>(
-            new UsageBuilder("tag list", "", "List the tags")
-                .example("", "prints each tag with its members")
-                .build(),
+            new Usage("tag list", "", "List the tags")
+                .example("", "prints each tag with its members"),
             TagList.class,
             session -> TagList.of(session.cib().query("")),
             list ->

@@ -2,11 +2,10 @@ package io.systole.tools.rehearse;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.json.RecordJson;
 import io.systole.admin.rehearse.Group;
 import io.systole.admin.rehearse.Rehearsal;
@@ -14,12 +13,12 @@ import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.Visibility;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.LongOptions;
-import io.systole.tools.PictureFile;
-import io.systole.tools.ReadingCommand;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.PictureFile;
+import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Terminal;
+import io.systole.tools.command.Usage;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
 import java.util.HashSet;
@@ -29,26 +28,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole rehearse}. */
 public final class RehearseCommand implements ReadingCommand<Rehearsal.Findings> {
   @Override
   public Usage usage() {
-    return new Usage(
-        "rehearse",
-        "[CIB]",
-        "Find the failures that stop a service",
-        "Plays failures of nodes, resources and fence devices on a copy of the"
-            + " CIB, alone and in pairs. Nothing is changed. The status is 1 if a"
-            + " single failure stops a service for good.",
-        ImmutableList.of(
-            new Example("systole rehearse --picture worst.svg", "rehearses the running cluster")),
-        new Options()
-            .addOption(
-                LongOptions.value("pairs", "NUMBER", "How many pairs of failures to play (2000)."))
-            .addOption(PictureFile.option("Draw the worst single failure there, as SVG."))
-            .addOption(LongOptions.flag("json", "Print only the result of --output-as=json.")));
+    return new Usage("rehearse", "[CIB]", "Find the failures that stop a service")
+        .description(
+            "Plays failures of nodes, resources and fence devices on a copy of the"
+                + " CIB, alone and in pairs. Nothing is changed. The status is 1 if a"
+                + " single failure stops a service for good.")
+        .example("--picture worst.svg", "rehearses the running cluster")
+        .value("pairs", "NUMBER", "How many pairs of failures to play (2000).")
+        .option(PictureFile.option("Draw the worst single failure there, as SVG."))
+        .flag("json", "Print only the result of --output-as=json.");
   }
 
   @Override
@@ -104,7 +97,7 @@ public final class RehearseCommand implements ReadingCommand<Rehearsal.Findings>
             : SavedCib.read(context.oneArgument(line, "CIB"));
     if (line.getArgList().isEmpty()
         && !line.hasOption("cib")
-        && new CibQuestion.Extent().ask(context.cib(), cib) == Visibility.Extent.PART) {
+        && context.cib().ask(new CibQuestion.Extent(), cib) == Visibility.Extent.PART) {
       throw Visibility.refusal("a rehearsal");
     }
     Optional<String> refusal = SavedCib.refusal(cib);

@@ -1,9 +1,9 @@
 package io.systole.tools.status;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.agents.AgentCatalog;
-import io.systole.admin.edits.Pairs;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.Pairs;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.settings.Setting;
 import io.systole.admin.status.ResourceDefinition;
@@ -12,7 +12,7 @@ import io.systole.cib.options.References;
 import io.systole.cib.options.SetKind;
 import io.systole.cib.secrets.SecretRule;
 import io.systole.cib.secrets.Shown;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.Terminal;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;

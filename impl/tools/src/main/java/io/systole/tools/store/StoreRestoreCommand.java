@@ -1,38 +1,33 @@
 package io.systole.tools.store;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.backup.BackupArchive;
-import io.systole.admin.store.SavedStore;
 import io.systole.admin.store.StoreAdministration;
 import io.systole.admin.store.StoreStatus;
-import io.systole.tools.Command;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.Confirmation;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.UsageBuilder;
+import io.systole.setup.backup.BackupArchive;
+import io.systole.setup.backup.SavedStore;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Confirmation;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
 
 /** {@code systole store restore}. */
 public final class StoreRestoreCommand implements Command {
   @Override
   public Usage usage() {
-    Usage usage =
-        new UsageBuilder("store restore", "FILE", "Replace the contents of the store by a snapshot")
-            .description(
-                "Takes a file of systole store snapshot, of etcdctl snapshot save against Systole,"
-                    + " or of systole backup. The whole file is checked first. All replicas get"
-                    + " its keys and leases, also if the store waits for consent. The revision"
-                    + " jumps ahead, so fencing tokens still grow and all clients list again.")
-            .example("store.snapshot --dry-run", "checks the file")
-            .example("store.snapshot --yes", "restores it")
-            .flag("dry-run", "Check the file, and change nothing.")
-            .build();
-    usage.options().addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get());
-    return usage;
+    return new Usage("store restore", "FILE", "Replace the contents of the store by a snapshot")
+        .description(
+            "Takes a file of systole store snapshot, of etcdctl snapshot save against Systole,"
+                + " or of systole backup. The whole file is checked first. All replicas get"
+                + " its keys and leases, also if the store waits for consent. The revision"
+                + " jumps ahead, so fencing tokens still grow and all clients list again.")
+        .example("store.snapshot --dry-run", "checks the file")
+        .example("store.snapshot --yes", "restores it")
+        .flag("dry-run", "Check the file, and change nothing.")
+        .yes();
   }
 
   @Override
@@ -63,7 +58,7 @@ public final class StoreRestoreCommand implements Command {
 
   /** Restores, and prints the result. */
   public static void restore(Context context, SavedStore saved) throws AdminException {
-    long revision = new StoreAdministration(context).restore(saved);
+    long revision = saved.restore(context);
     context.terminal().line("The store is restored. Its revision is now " + revision + ".");
   }
 }

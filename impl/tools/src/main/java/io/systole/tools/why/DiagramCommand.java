@@ -2,19 +2,18 @@ package io.systole.tools.why;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.pictures.ClusterDiagram;
 import io.systole.admin.status.ResourceGraph;
-import io.systole.admin.view.CibQuestion;
 import io.systole.scheduler.state.Origin;
-import io.systole.tools.Context;
-import io.systole.tools.ReadingCommand;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
 /** {@code systole diagram}: resources, constraints and nodes as a picture. */
 public final class DiagramCommand implements ReadingCommand<ResourceGraph> {
@@ -22,16 +21,13 @@ public final class DiagramCommand implements ReadingCommand<ResourceGraph> {
   @Override
   public Usage usage() {
     return new Usage(
-        "diagram",
-        "[RESOURCE]",
-        "Draw resources, their constraints and where they run",
-        "Prints a picture as SVG. With RESOURCE it has only that resource, all that it depends on,"
-            + " and all that depends on it. Nothing is changed.",
-        ImmutableList.of(
-            new Example("systole diagram > cluster.svg", "draws the running cluster"),
-            new Example(
-                "systole diagram web --cib saved.xml > web.svg", "draws a part of a saved CIB")),
-        new Options().addOption(WhyCommand.CIB));
+            "diagram", "[RESOURCE]", "Draw resources, their constraints and where they run")
+        .description(
+            "Prints a picture as SVG. With RESOURCE it has only that resource, all that it depends on,"
+                + " and all that depends on it. Nothing is changed.")
+        .example("> cluster.svg", "draws the running cluster")
+        .example("web --cib saved.xml > web.svg", "draws a part of a saved CIB")
+        .option(WhyCommand.CIB);
   }
 
   @Override
@@ -53,7 +49,7 @@ public final class DiagramCommand implements ReadingCommand<ResourceGraph> {
     Element cib = CibSource.named(context, line);
     ResourceGraph graph =
         CibSource.origin(line) == Origin.LIVE
-            ? new CibQuestion.Graph().ask(context.cib(), cib)
+            ? context.cib().ask(new ResourceGraph.Graph(), cib)
             : ResourceGraph.of(cib, SavedCib.now(cib));
     return resource.isPresent() ? graph.around(resource.get()) : graph;
   }

@@ -1,0 +1,110 @@
+package io.systole.tools;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.access.CibAccess;
+import io.systole.daemons.commands.HostedCommands;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Terminal;
+import java.io.PrintStream;
+import java.util.OptionalInt;
+import org.apache.commons.cli.CommandLine;
+
+/**
+ * The calls that a daemon may run for their caller. They end by themselves, talk only to the node's
+ * daemons, and use nothing of the caller's process: no file, standard input or terminal.
+ */
+public final class BriefCommands implements HostedCommands {
+  /** Commands that are brief whatever they are asked. */
+  private static final ImmutableSet<String> COMMANDS =
+      ImmutableSet.of(
+          "attrd_updater",
+          "cibadmin",
+          "crm_attribute",
+          "crm_failcount",
+          "crm_master",
+          "crm_node",
+          "crm_standby",
+          "crm_ticket",
+          "crmadmin");
+
+  /** Commands that are brief with one of these options. */
+  private static final ImmutableMap<String, ImmutableSet<String>> OPERATIONS =
+      ImmutableMap.of(
+          "crm_mon",
+          ImmutableSet.of("one-shot", "output-as", "as-xml", "simple-status"),
+          "crm_resource",
+          ImmutableSet.of(
+              "list",
+              "list-raw",
+              "query-xml",
+              "locate",
+              "get-parameter",
+              "move",
+              "ban",
+              "clear",
+              "list-standards",
+              "list-ocf-providers",
+              "list-ocf-alternatives",
+              "list-options"),
+          "crm_verify",
+          ImmutableSet.of("live-check"),
+          "pacemakerd",
+          ImmutableSet.of("features", "metadata"),
+          "stonith_admin",
+          ImmutableSet.of("history", "last", "fence", "reboot", "unfence"));
+
+  private static final ImmutableSet<String> ABOUT_THE_COMMAND =
+      ImmutableSet.of("help", "help-all", "version");
+
+  private static final ImmutableSet<String> NEED_A_PROCESS =
+      ImmutableSet.of(
+          "config", "daemonize", "output-to", "save-xml", "xml-file", "xml-pipe", "wait");
+
+  @Override
+  public OptionalInt run(
+      ImmutableList<String> arguments,
+      ImmutableMap<String, String> environment,
+      PrintStream out,
+      PrintStream err) {
+    Terminal terminal = new Terminal(out, err, false);
+    PacemakerCommands commands =
+        new PacemakerCommands(
+            PacemakerCommands.all(),
+            terminal,
+            name ->
+                environment.getOrDefault(
+                    name.equals(CibAccess.FILE_VARIABLE) ? COPY_OF_CIB_FILE : name, ""));
+    // Any other command could change the copy, and not the caller's file.
+    if (environment.containsKey(COPY_OF_CIB_FILE) && !arguments.getFirst().equals("crm_mon")) {
+      return OptionalInt.empty();
+    }
+    boolean live = environment.keySet().stream().noneMatch(name -> name.startsWith("CIB_"));
+    if (!live
+        || commands.read(arguments).filter(line -> isBrief(arguments.getFirst(), line)).isEmpty()) {
+      return OptionalInt.empty();
+    }
+    ExitCode code = commands.run(arguments);
+    terminal.out().flush();
+    terminal.err().flush();
+    return OptionalInt.of(code.status());
+  }
+
+  private static boolean isBrief(String command, CommandLine line) {
+    return !hasAny(line, NEED_A_PROCESS)
+        && !hasTwoDocuments(line)
+        && (COMMANDS.contains(command)
+            || hasAny(line, ABOUT_THE_COMMAND)
+            || hasAny(line, OPERATIONS.getOrDefault(command, ImmutableSet.of())));
+  }
+
+  /** The relay may have made one from a file. Only the original arguments show that conflict. */
+  private static boolean hasTwoDocuments(CommandLine line) {
+    return line.hasOption("xml-text") && line.getOptionValues("xml-text").length > 1;
+  }
+
+  private static boolean hasAny(CommandLine line, ImmutableSet<String> options) {
+    return options.stream().anyMatch(line::hasOption);
+  }
+}

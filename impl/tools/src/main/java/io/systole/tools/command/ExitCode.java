@@ -1,0 +1,104 @@
+package io.systole.tools.command;
+
+import io.systole.admin.AdminException;
+import io.systole.cib.rules.RuleStatus;
+import java.util.Arrays;
+
+/** The exit statuses of Pacemaker's tools, so that scripts keep working. */
+public enum ExitCode {
+  /** All went well. */
+  OK(0),
+  /** It did not succeed, for a reason that no other status names. */
+  ERROR(1),
+  /** A value that was given is wrong. */
+  INVALID_PARAMETER(2),
+  /** An agent has no such action. */
+  UNIMPLEMENTED(3),
+  /** Whoever asks may not. */
+  NOT_ALLOWED(4),
+  /** An agent, or what it needs, is missing. */
+  NOT_INSTALLED(5),
+  /** An agent refuses its parameters. */
+  NOT_CONFIGURED(6),
+  /** An agent finds its resource stopped. */
+  NOT_RUNNING(7),
+  /** An agent finds its resource promoted. */
+  PROMOTED(8),
+  /** An agent finds its resource promoted and failed. */
+  FAILED_PROMOTED(9),
+  /** The command line was wrong. */
+  USAGE(64),
+  /** The input was wrong. */
+  DATA(65),
+  /** The input could not be read. */
+  NO_INPUT(66),
+  /** The cluster or the daemon is not there. */
+  UNAVAILABLE(69),
+  /** A defect in this program. */
+  SOFTWARE(70),
+  /** A file could not be written. */
+  CANNOT_CREATE(73),
+  /** The configuration of the node was wrong. */
+  CONFIGURATION(78),
+  /** The daemon went away before it answered. */
+  DISCONNECTED(102),
+  /** The change is for an older state than there is. */
+  OLD(103),
+  /** The named object does not exist. */
+  NO_SUCH(105),
+  /** The cluster does not have quorum. */
+  NO_QUORUM(106),
+  /** It could do harm, and was not forced. */
+  UNSAFE(107),
+  /** The object to create exists already. */
+  EXISTS(108),
+  /** Several things are meant where one has to be. */
+  MULTIPLE(109),
+  /** The rule has expired. */
+  EXPIRED(110),
+  /** The rule is not yet in effect. */
+  NOT_YET_IN_EFFECT(111),
+  /** The rule is not satisfied. */
+  UNSATISFIED(113),
+  /** It took too long. */
+  TIMEOUT(124),
+  /** An agent finds that its resource may fail soon. */
+  DEGRADED(190),
+  /** The same for a promoted one. */
+  DEGRADED_PROMOTED(191);
+
+  private final int status;
+
+  ExitCode(int status) {
+    this.status = status;
+  }
+
+  /** The code of that status; {@link #ERROR} if there is none. */
+  public static ExitCode of(int status) {
+    return Arrays.stream(values()).filter(code -> code.status == status).findFirst().orElse(ERROR);
+  }
+
+  /** The status with which a command ends after this failure. */
+  public static ExitCode of(AdminException failure) {
+    return failure instanceof ToolException own ? own.code() : valueOf(failure.kind().name());
+  }
+
+  /** The status of a command that checks a rule. */
+  public static ExitCode of(RuleStatus status) {
+    return switch (status) {
+      case IN_EFFECT -> OK;
+      case NOT_YET -> NOT_YET_IN_EFFECT;
+      case EXPIRED -> EXPIRED;
+      case UNSATISFIED -> UNSATISFIED;
+    };
+  }
+
+  public int status() {
+    return status;
+  }
+
+  /** In Pacemaker's words. */
+  public String description() {
+    return ResultCode.Family.EXIT.of(status).description();
+  }
+}
