@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import io.systole.admin.AdminException;
 import io.systole.admin.Suggestions;
+import io.systole.admin.file.WantedConfiguration;
 import io.systole.cib.SpellingSuggestions;
 import io.systole.tools.alerts.AlertCommands;
 import io.systole.tools.cib.CibCommands;
@@ -13,6 +14,10 @@ import io.systole.tools.cib.CibLogCommand;
 import io.systole.tools.cib.CibQueryCommand;
 import io.systole.tools.cib.CibShowCommand;
 import io.systole.tools.cib.UpgradeCommand;
+import io.systole.tools.cluster.ClusterCommands;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.EditCommand;
 import io.systole.tools.configuration.AclCommands;
 import io.systole.tools.configuration.ApplyCommand;
 import io.systole.tools.configuration.ConstraintCommands;
@@ -39,11 +44,9 @@ import io.systole.tools.resource.ResourceCommands;
 import io.systole.tools.resource.ResourceEditCommands;
 import io.systole.tools.rules.RuleCommand;
 import io.systole.tools.simulate.SimulateCommand;
-import io.systole.tools.status.FenceHistoryCommand;
-import io.systole.tools.status.NodeListCommand;
-import io.systole.tools.status.ResourceListCommand;
 import io.systole.tools.status.ResourceShowCommand;
 import io.systole.tools.status.StatusCommand;
+import io.systole.tools.status.StatusLists;
 import io.systole.tools.status.UnitStatusCommand;
 import io.systole.tools.store.StoreAcceptCommand;
 import io.systole.tools.store.StoreRestoreCommand;
@@ -88,10 +91,10 @@ final class CommandTable {
   static CommandTable all() {
     return of(
         ImmutableList.<Command>builder()
-            .addAll(io.systole.tools.cluster.ClusterCommands.all())
+            .addAll(ClusterCommands.all())
             .add(new StatusCommand())
-            .add(new NodeListCommand(), new ResourceListCommand(), new ResourceShowCommand())
-            .add(new FenceHistoryCommand(), new UnitStatusCommand())
+            .addAll(StatusLists.all())
+            .add(new ResourceShowCommand(), new UnitStatusCommand())
             .add(new CibQueryCommand(), new CibLogCommand(), new CibShowCommand())
             .addAll(NodeCommands.all())
             .addAll(CibCommands.all())
@@ -108,7 +111,7 @@ final class CommandTable {
             .addAll(AclCommands.all())
             .addAll(SecretCommands.all())
             .addAll(FenceLevelCommands.all())
-            .add(new ExportCommand(), new ApplyCommand())
+            .add(new ExportCommand(), new ApplyCommand(CommandTable::parser))
             .add(new MetricsCommand())
             .addAll(ConsoleCommands.all())
             .add(new ReportCommand())
@@ -194,6 +197,24 @@ final class CommandTable {
           Suggestions.sentence(args.get(1), seconds));
     }
     return AdminException.usage("there is no command '" + first + "'", suggestion(first));
+  }
+
+  /** Reads the command lines of a file for {@code systole apply}. */
+  private static WantedConfiguration.Parser parser(Context context) {
+    CommandTable table = all();
+    return words -> {
+      if (words.isEmpty()) {
+        throw AdminException.usage(
+            "the command is missing", "See: systole export --output-as=commands");
+      }
+      Match match = table.match(words).orElseThrow(() -> table.unknown(words));
+      if (!(match.command() instanceof EditCommand command)) {
+        throw AdminException.usage(
+            "'" + match.command().usage().words() + "' does not describe a configuration",
+            "Use the commands that 'systole export --output-as=commands' prints.");
+      }
+      return command.edit(context, Systole.parse(command, match.rest()));
+    };
   }
 
   /** People leave out the first word, as in {@code systole switchover}. */

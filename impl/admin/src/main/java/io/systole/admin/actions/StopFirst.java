@@ -6,17 +6,17 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.ChangeStep;
 import io.systole.admin.change.Goal;
 import io.systole.admin.change.Target;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.Running;
 import io.systole.admin.edits.ConfigurationEdit;
 import io.systole.admin.edits.DeleteResources;
 import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.TemporaryStop;
-import io.systole.admin.plan.Forecast;
-import io.systole.admin.status.Running;
 import io.systole.cib.CibVersion;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.history.RunningOperations;
@@ -156,7 +156,7 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
   }
 
   /**
-   * The last members of a resource's group, if only they go and an order names the group or its
+   * The last members of a resource's group, if only they go and an ordering names the group or its
    * clone.
    */
   private static List<String> awaitedTail(ClusterState cluster, Resource member, Set<String> gone) {

@@ -7,10 +7,10 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.plan.Course;
 import io.systole.admin.plan.Fencing;
+import io.systole.admin.plan.PlanFilter;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
-import io.systole.admin.view.PlanFilter;
 import io.systole.admin.view.Visibility;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.PendingRevert;
@@ -33,17 +33,21 @@ public final class Prediction {
   static Preview of(Target target, Instant now) throws AdminException {
     Element before = target.cib();
     Element after = target.copy().root();
-    // The order to revert is no part of the difference that an administrator has asked for.
+    // The pending revert is no part of the difference that an administrator has asked for.
     ConfigurationDiff difference =
         PendingRevert.of(after).isPresent()
             ? ConfigurationDiff.between(PendingRevert.without(before), PendingRevert.without(after))
             : ConfigurationDiff.between(before, after);
     return new Preview(
         difference,
-        new CibQuestion.Steps(
-                target.copy().recorded().stream().map(Prediction::stage).toList(),
-                now.getEpochSecond())
-            .ask(target.session().cib(), before),
+        target
+            .session()
+            .cib()
+            .ask(
+                new Steps(
+                    target.copy().recorded().stream().map(Prediction::stage).toList(),
+                    now.getEpochSecond()),
+                before),
         Preview.basisOf(before),
         target.steps().stream().flatMap(Prediction::sentence).collect(toImmutableList()),
         target.notes(),
@@ -116,5 +120,19 @@ public final class Prediction {
           ChangeStep.Call _ ->
           Stream.empty();
     };
+  }
+
+  /** Asks for the plan that the steps of an action would cause. */
+  public record Steps(List<Stage> stages, long nowEpochSeconds)
+      implements CibQuestion<PlanPreview> {
+    @Override
+    public Class<PlanPreview> result() {
+      return PlanPreview.class;
+    }
+
+    @Override
+    public PlanPreview answer(CibView view) throws AdminException {
+      return Prediction.plan(view, stages, nowEpochSeconds);
+    }
   }
 }

@@ -6,12 +6,13 @@ import com.google.common.collect.Multimap;
 import com.google.common.collect.Multiset;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.access.CibFragments;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.settings.EffectiveSettings;
-import io.systole.admin.verify.OrderLoops;
+import io.systole.admin.verify.OrderingLoops;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
+import io.systole.admin.view.HiddenParts;
 import io.systole.admin.view.Visibility;
 import io.systole.cib.Finding;
 import io.systole.cib.check.ConfigurationLinter;
@@ -48,8 +49,11 @@ public final class Verification {
     }
     AccessWarnings.check(target);
     Optional<Errors> filtered =
-        new CibQuestion.NewErrors(Element.of("change").withChildren(target.copy().edits()))
-            .askIfRestricted(target.session().cib());
+        target
+            .session()
+            .cib()
+            .askIfRestricted(
+                new NewErrors(Element.of("change").withChildren(target.copy().edits())));
     if (filtered.isEmpty() && target.access().isLive()) {
       IgnoredFailures.check(CibView.of(before), after);
     }
@@ -70,7 +74,7 @@ public final class Verification {
     }
   }
 
-  /** A loop of orders may lead through resources that the user cannot see. */
+  /** A loop of orderings may lead through resources that the user cannot see. */
   public static Errors newErrors(CibView before, CibView after) throws AdminException {
     HiddenParts.check(before, after);
     IgnoredFailures.check(before, after.whole());
@@ -105,7 +109,7 @@ public final class Verification {
   private static List<Finding> errors(Element cib) {
     Element effective = EffectiveCib.of(cib);
     return Stream.concat(
-            ConfigurationLinter.check(effective).stream(), OrderLoops.in(effective).stream())
+            ConfigurationLinter.check(effective).stream(), OrderingLoops.in(effective).stream())
         .filter(Finding::isError)
         .toList();
   }
@@ -138,6 +142,19 @@ public final class Verification {
                   + "', or run 'systole secret unstash' first.");
         }
       }
+    }
+  }
+
+  /** The errors of {@code verify} that a {@code <change>} adds. */
+  public record NewErrors(Element change) implements CibQuestion<Errors> {
+    @Override
+    public Class<Errors> result() {
+      return Errors.class;
+    }
+
+    @Override
+    public Errors answer(CibView view) throws AdminException {
+      return Verification.newErrors(view, view.changed(change));
     }
   }
 }

@@ -1,12 +1,16 @@
 package io.systole.admin.failover;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.view.Visibility;
 import io.systole.kernel.PlainText;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * The fate of a working service if its node were lost now. A service on several nodes has that of
- * its worst loss.
+ * Predicts whether a working service fails over if its node is lost now. For a service on several
+ * nodes, it describes the node whose loss is worst.
  *
  * @param node the lost one; for a service in a guest or bundle, the host
  * @param to the nodes on which it would work afterwards; empty if it would stay down
@@ -36,5 +40,19 @@ public record Failover(
                     .map(time ->
                         "can fail over from " + node + " to " + places + " in " + time.text()))
             .orElse("would go on working on " + places + " without " + node));
+  }
+
+  /** The failovers of the services that a user may see, without hidden names. */
+  public static ImmutableList<Failover> visible(List<Failover> whole, Visibility visibility) {
+    return whole.stream()
+        .filter(one -> visibility.showsState(one.service()))
+        .map(one ->
+            new Failover(
+                one.service(),
+                visibility.name(one.node()),
+                one.to().stream().map(visibility::name).distinct().collect(toImmutableList()),
+                one.outage().map(time -> time.visible(visibility)),
+                one.obstacle().map(visibility::text)))
+        .collect(toImmutableList());
   }
 }

@@ -5,17 +5,23 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.SetMultimap;
 import com.google.common.graph.Traverser;
 import io.systole.admin.AdminException;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.plan.Step;
+import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
 import io.systole.admin.view.Visibility;
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The operations of a plan in the order in which they wait for each other. */
@@ -23,13 +29,13 @@ public final class PlanPicture {
 
   private static final String REMEDY = "Read the plan as text, or use systole simulate -D FILE.";
 
-  /** They are routine, and would hide the changes. */
-  private static final ImmutableSet<String> HIDDEN =
-      ImmutableSet.of("monitor", "notify", "cancel", "delete");
+  /** These operations are routine. In the picture they would hide the changes. */
+  private static final ImmutableSet<Task> HIDDEN =
+      ImmutableSet.of(Task.MONITOR, Task.NOTIFY, Task.CANCEL, Task.DELETE);
 
   private PlanPicture() {}
 
-  /** One operation, with the places of those that it waits for directly. */
+  /** One operation, with the indexes of the operations that it directly waits for. */
   public record Operation(
       String key, String heading, String remark, Tone tone, List<Integer> after) {}
 
@@ -48,7 +54,7 @@ public final class PlanPicture {
     List<BitSet> earlier = earlier(all, shown);
     List<Operation> operations = new ArrayList<>();
     for (int then = 0; then < shown.size(); then++) {
-      // An order that follows from two others needs no arrow.
+      // An ordering that follows from two others needs no arrow.
       BitSet direct = (BitSet) earlier.get(then).clone();
       earlier.get(then).stream().forEach(first -> direct.andNot(earlier.get(first)));
       operations.add(operation(shown.get(then), direct.stream().boxed().toList(), visibility));
@@ -90,10 +96,10 @@ public final class PlanPicture {
   }
 
   private static boolean isShown(Element action) {
-    String task = action.attribute("operation", "");
+    Task task = Task.of(action.attribute("operation", ""));
     return action.is("rsc_op")
         ? !HIDDEN.contains(task)
-        : action.is("crm_event") && (task.equals("stonith") || task.equals("do_shutdown"));
+        : action.is("crm_event") && (task == Task.FENCE || task == Task.SHUTDOWN);
   }
 
   /** For each shown operation, all shown ones that it waits for, also through hidden ones. */
@@ -148,5 +154,21 @@ public final class PlanPicture {
         Tone.NEUTRAL,
         false,
         "");
+  }
+
+  /** Asks for the plan to draw, after a {@code <change>} or without one. */
+  public record Sketched(Optional<Element> change) implements CibQuestion<Sketch> {
+    @Override
+    public Class<Sketch> result() {
+      return Sketch.class;
+    }
+
+    @Override
+    public Sketch answer(CibView view) throws AdminException {
+      CibView after = change.isEmpty() ? view : view.changed(change.get());
+      return PlanPicture.sketch(
+          Forecast.plan(after.whole(), SavedCib.now(view.whole()), Origin.LIVE),
+          view.visibility().plus(after.visibility()));
+    }
   }
 }

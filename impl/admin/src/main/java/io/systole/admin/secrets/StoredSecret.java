@@ -4,13 +4,15 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.Session;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.access.Session;
+import io.systole.admin.cib.CibFragments;
 import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.SettingWriter;
+import io.systole.admin.status.WaitForIdle;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEditCodec;
+import io.systole.cib.options.NvPair;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
 import io.systole.xml.Element;
@@ -151,7 +153,7 @@ public final class StoredSecret {
     return owner.flatMap(one -> CibFragments.pair(one, SET, parameter)).stream()
         .map(pair ->
             Element.of("delete", "section", "resources")
-                .plus(Element.of("nvpair", "id", pair.id())))
+                .plus(Element.of(NvPair.TAG, "id", pair.id())))
         .toList();
   }
 
@@ -206,7 +208,7 @@ public final class StoredSecret {
   private void removeFiles(SecretCopies copies) throws AdminException {
     if (session.cib().isLive()) {
       try {
-        Element _ = session.idle(_ -> true, LONGEST_WAIT);
+        Element _ = session.await(new WaitForIdle.Idle(_ -> true, LONGEST_WAIT));
       } catch (AdminException e) {
         throw new AdminException(
             e.kind(),

@@ -11,6 +11,9 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import com.google.common.graph.Traverser;
 import io.systole.admin.AdminException;
+import io.systole.admin.cib.SavedCib;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.preferences.LocationScores;
 import io.systole.scheduler.state.ClusterState;
@@ -25,7 +28,7 @@ import java.util.stream.Stream;
 /**
  * Resources with the nodes on which they run and the constraints between them.
  *
- * @param dependencies the orders, then the colocations
+ * @param dependencies the orderings, then the colocations
  * @param resources those that are part of no other one, in the order of the configuration
  */
 public record ResourceGraph(
@@ -43,7 +46,7 @@ public record ResourceGraph(
   public record Location(
       String constraint, String resource, String node, int score, boolean promoted) {
 
-    static ImmutableList<Location> all(ClusterState cluster) {
+    public static ImmutableList<Location> all(ClusterState cluster) {
       return LocationScores.of(cluster).stream()
           .map(one ->
               new Location(
@@ -114,6 +117,20 @@ public record ResourceGraph(
                     .map(tops::get))
             .filter(Objects::nonNull)
             .collect(Collectors.toSet()));
+  }
+
+  /** Asks for the graph, as far as the user may see it. */
+  public record Graph() implements CibQuestion<ResourceGraph> {
+    @Override
+    public Class<ResourceGraph> result() {
+      return ResourceGraph.class;
+    }
+
+    @Override
+    public ResourceGraph answer(CibView view) {
+      long now = SavedCib.now(view.whole());
+      return new StatusFilter(view.visibility()).graph(view.whole(), now);
+    }
   }
 
   private ResourceGraph only(Set<String> kept) {

@@ -6,7 +6,8 @@ import static java.util.Objects.requireNonNullElse;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
-import io.systole.admin.status.Running;
+import io.systole.admin.cib.Running;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.secrets.SecretNames;
 import io.systole.cib.secrets.SecretRule;
 import io.systole.scheduler.simulate.Services;
@@ -145,7 +146,7 @@ public final class Visibility {
   }
 
   /** An element of the configuration as the user reads it. */
-  Optional<Element> element(String id) {
+  public Optional<Element> element(String id) {
     return Optional.ofNullable(readable.get(id));
   }
 
@@ -216,7 +217,7 @@ public final class Visibility {
             .filter(one ->
                 !one.is("acls")
                     && !one.is("alerts")
-                    && !(one.is("nvpair") && !SecretRule.STANDARD.secrets(one).isEmpty()))
+                    && !(one.is(NvPair.TAG) && !SecretRule.STANDARD.secrets(one).isEmpty()))
             .map(Visibility::deciding)
             .toList());
   }

@@ -3,16 +3,19 @@ package io.systole.admin.why;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.admin.AdminException;
-import io.systole.admin.Session;
-import io.systole.admin.plan.Forecast;
+import io.systole.admin.access.Session;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.Running;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.plan.Step;
 import io.systole.admin.problems.Problem;
+import io.systole.admin.problems.StatusReport;
+import io.systole.admin.progress.Progress;
 import io.systole.admin.status.ClusterStatus.Failure;
-import io.systole.admin.status.Progress;
-import io.systole.admin.status.Running;
-import io.systole.admin.status.StatusReport;
 import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.health.InstanceHealth;
 import io.systole.scheduler.state.Node;
@@ -42,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param scores one table for each primitive of the resource
  * @param elements the elements of the configuration that decided
  */
+@RecordBuilder
 public record Reasons(
     Optional<String> resource,
     Optional<String> node,
@@ -51,7 +55,8 @@ public record Reasons(
     ImmutableList<Step> steps,
     ImmutableList<Failure> failures,
     ImmutableList<ScoreTable> scores,
-    ImmutableList<Element> elements) {
+    ImmutableList<Element> elements)
+    implements ReasonsBuilder.With {
   private static final Pattern INSTANCE = Pattern.compile("(?<![\\w.-])[\\w.-]++:\\d++");
 
   /**
@@ -69,8 +74,9 @@ public record Reasons(
   public static Reasons ask(Session session, String name, Optional<String> onNode, Origin origin)
       throws AdminException {
     Reasons reasons =
-        new CibQuestion.Why(name, onNode, origin, Progress.missingControllers(session))
-            .ask(session.cib());
+        session
+            .cib()
+            .ask(new WhyQuestion(name, onNode, origin, Progress.missingControllers(session)));
     return reasons.with(StatusReport.ofProblems(session));
   }
 
@@ -83,18 +89,31 @@ public record Reasons(
             .map(InstanceHealth::service)
             .findFirst()
             .orElse(id);
-    return new Reasons(
-        resource,
-        node,
-        answer,
+    return withProblems(
         report.problems().stream()
             .filter(one -> one.subject().equals(subject))
-            .collect(toImmutableList()),
-        progress,
-        steps,
-        failures,
-        scores,
-        elements);
+            .collect(toImmutableList()));
+  }
+
+  /** Asks for the reasons about one resource or node. */
+  public record WhyQuestion(
+      String name, Optional<String> node, Origin origin, List<String> missingControllers)
+      implements CibQuestion<Reasons> {
+    @Override
+    public Class<Reasons> result() {
+      return Reasons.class;
+    }
+
+    @Override
+    public Reasons answer(CibView view) throws AdminException {
+      Element cib = view.whole();
+      return new ReasonFilter(view.visibility())
+          .reasons(
+              Forecast.explained(cib, SavedCib.now(cib), origin),
+              Progress.of(cib, origin, missingControllers),
+              name,
+              node);
+    }
   }
 
   /** The instances of an anonymous clone change their numbers, so their nodes name them. */

@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.admin.plan.Forecast;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.snapshots.Replay;
 import io.systole.cib.Cib;
 import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.edit.Patchset;
@@ -104,7 +105,7 @@ final class ReplayLawTest {
       }
       Snapshot snapshot = next();
       Replay replay = Replay.of(snapshot);
-      assertEquals(graph, Replay.live(snapshot).graph().toXml(), "seed " + seed);
+      assertEquals(graph, Replay.of(snapshot).explained().graph().toXml(), "seed " + seed);
       assertTrue(replay.faithful(), "seed " + seed);
       assertTrue(Replay.hasDecisionsOf(snapshot, replay.explained()), "seed " + seed);
       Element byDate = graph(cib, CibGenerator.NOW);

@@ -8,55 +8,53 @@ import io.systole.admin.change.Unchecked;
 import io.systole.admin.file.Apply;
 import io.systole.admin.file.WantedConfiguration;
 import io.systole.cib.values.Values;
-import io.systole.tools.ChangeOutput;
-import io.systole.tools.Command;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.Confirmation;
-import io.systole.tools.Context;
-import io.systole.tools.EditCommand;
-import io.systole.tools.ExitCode;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.ChangeOutput;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Confirmation;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
 
-/** {@code systole apply}: makes a file the configuration. */
-public final class ApplyCommand implements Command {
+/**
+ * {@code systole apply}: makes a file the configuration.
+ *
+ * @param parser reads the commands in the file
+ */
+public record ApplyCommand(Function<Context, WantedConfiguration.Parser> parser)
+    implements Command {
 
   private static final String REVERT = "revert-unless-healthy";
   private static final Duration MAX_REVERT = Duration.ofDays(7);
 
   @Override
   public Usage usage() {
-    Usage usage =
-        new UsageBuilder("apply", "FILE", "Make a file the configuration")
-            .description(
-                "FILE has XML or commands, as 'systole export' prints them. Whatever it lacks is"
-                    + " removed. The command shows the difference and the plan, asks, and applies"
-                    + " only if nobody has changed the configuration meanwhile.")
-            .example("cluster.xml", "shows, asks and applies")
-            .example("cluster.xml --check", "ends with 1 if the cluster differs")
-            .example(
-                "cluster.xml --yes --revert-unless-healthy 5min",
-                "goes back if a service does not run after five minutes")
-            .example("--add web.sh", "adds the objects of the file; all others stay")
-            .flag(
-                "add", "Add the file's objects, or replace those with their ids. All others stay.")
-            .flag("check", "Change nothing. The status is 1 if the cluster differs.")
-            .flag("no-restart", "Refuse with status 107 if a running service would be interrupted.")
-            .value(
-                REVERT,
-                "TIME",
-                "The cluster goes back if a service that runs now does not run after this time.")
-            .flag(
-                "force", "Accept new errors of 'systole verify', and values that an agent rejects.")
-            .flag("confirm", "Without FILE: keep the configuration, and cancel the pending revert.")
-            .build();
-    usage.options().addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get());
-    ChangeOutput.options().forEach(usage.options()::addOption);
-    return usage;
+    return new Usage("apply", "FILE", "Make a file the configuration")
+        .description(
+            "FILE has XML or commands, as 'systole export' prints them. Whatever it lacks is"
+                + " removed. The command shows the difference and the plan, asks, and applies"
+                + " only if nobody has changed the configuration meanwhile.")
+        .example("cluster.xml", "shows, asks and applies")
+        .example("cluster.xml --check", "ends with 1 if the cluster differs")
+        .example(
+            "cluster.xml --yes --revert-unless-healthy 5min",
+            "goes back if a service does not run after five minutes")
+        .example("--add web.sh", "adds the objects of the file; all others stay")
+        .flag("add", "Add the file's objects, or replace those with their ids. All others stay.")
+        .flag("check", "Change nothing. The status is 1 if the cluster differs.")
+        .flag("no-restart", "Refuse with status 107 if a running service would be interrupted.")
+        .value(
+            REVERT,
+            "TIME",
+            "The cluster goes back if a service that runs now does not run after this time.")
+        .flag("force", "Accept new errors of 'systole verify', and values that an agent rejects.")
+        .flag("confirm", "Without FILE: keep the configuration, and cancel the pending revert.")
+        .yes()
+        .options(ChangeOutput.options());
   }
 
   @Override
@@ -69,8 +67,8 @@ public final class ApplyCommand implements Command {
     Apply apply =
         new Apply(
             line.hasOption("add")
-                ? WantedConfiguration.readAddition(file, EditCommand.parser(context))
-                : WantedConfiguration.read(file, EditCommand.parser(context)),
+                ? WantedConfiguration.readAddition(file, parser.apply(context))
+                : WantedConfiguration.read(file, parser.apply(context)),
             revertAfter(line),
             line.hasOption("force") || line.hasOption("check"));
     // The agents are asked once, for the preview.
@@ -114,16 +112,16 @@ public final class ApplyCommand implements Command {
     context.terminal().line("version " + applied.version());
     applied
         .revert()
-        .ifPresent(order ->
+        .ifPresent(revert ->
             context
                 .terminal()
                 .line(
                     "The cluster goes back at "
-                        + Instant.ofEpochSecond(order.deadline())
+                        + Instant.ofEpochSecond(revert.deadline())
                         + " unless these run then: "
-                        + (order.services().isEmpty()
+                        + (revert.services().isEmpty()
                             ? "none"
-                            : String.join(", ", order.services()))));
+                            : String.join(", ", revert.services()))));
   }
 
   private static ExitCode confirm(Context context, CommandLine line) throws AdminException {

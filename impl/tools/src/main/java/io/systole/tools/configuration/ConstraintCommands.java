@@ -7,15 +7,14 @@ import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.cib.CibVersion;
 import io.systole.cib.secrets.Shown;
-import io.systole.tools.ActionSyntax;
-import io.systole.tools.Arguments;
-import io.systole.tools.Command;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.Context;
-import io.systole.tools.DescribedEdit;
-import io.systole.tools.EditCommand;
-import io.systole.tools.ReadingCommand;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.ActionSyntax;
+import io.systole.tools.command.Arguments;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.DescribedEdit;
+import io.systole.tools.command.EditCommand;
+import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
@@ -61,8 +60,7 @@ public final class ConstraintCommands {
           .example(
               "location web --rule 'defined pingd' score-attribute=pingd",
               "prefers the node with the highest pingd")
-          .example("order db then web", "starts db first, and stops it last")
-          .build();
+          .example("order db then web", "starts db first, and stops it last");
     }
 
     @Override
@@ -82,9 +80,8 @@ public final class ConstraintCommands {
   private static final class ListAll implements ReadingCommand<ConstraintList> {
     @Override
     public Usage usage() {
-      return new UsageBuilder("constraint list", "[RESOURCE|NODE]", "List the constraints")
-          .example("web", "lists those that name web")
-          .build();
+      return new Usage("constraint list", "[RESOURCE|NODE]", "List the constraints")
+          .example("web", "lists those that name web");
     }
 
     @Override

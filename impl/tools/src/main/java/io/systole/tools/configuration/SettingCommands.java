@@ -4,15 +4,15 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.catalog.ClusterEdits;
+import io.systole.admin.cib.Pairs;
 import io.systole.admin.edits.AddElement;
 import io.systole.admin.edits.ConfigurationEdit;
-import io.systole.admin.edits.Pairs;
 import io.systole.admin.edits.SetNodeAttributes;
-import io.systole.tools.Arguments;
-import io.systole.tools.Command;
-import io.systole.tools.DescribedEdit;
-import io.systole.tools.SimpleEdit;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.Arguments;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.DescribedEdit;
+import io.systole.tools.command.SimpleEdit;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -38,23 +38,20 @@ public final class SettingCommands {
             ClusterEdits.UNSET_OPTIONS,
             usage -> usage.example("no-quorum-policy", "goes back to the default")),
         new SimpleEdit(
-            new UsageBuilder(
-                    "node attribute", "NODE [NAME=VALUE...]", "Set lasting attributes of a node")
+            new Usage("node attribute", "NODE [NAME=VALUE...]", "Set lasting attributes of a node")
                 .description(
                     "Rules of constraints test them. An empty value, as in NAME=, removes the"
                         + " attribute.")
                 .example("node1 site=east", "sets an attribute")
-                .value("utilization", "NAME=AMOUNT", "Set a capacity of the node; may be repeated.")
-                .build(),
+                .value(
+                    "utilization", "NAME=AMOUNT", "Set a capacity of the node; may be repeated."),
             SettingCommands::attributes),
         new SimpleEdit(
-            new UsageBuilder(
-                    "cib put", "SECTION XML", "Add or replace one element that no command makes")
+            new Usage("cib put", "SECTION XML", "Add or replace one element that no command makes")
                 .description(
                     "Files of commands use it for bundles, templates, tags, access lists and rules"
                         + " on time.")
-                .example("tags '<tag id=\"shop\"><obj_ref id=\"web\"/></tag>'", "adds a tag")
-                .build(),
+                .example("tags '<tag id=\"shop\"><obj_ref id=\"web\"/></tag>'", "adds a tag"),
             arguments -> new AddElement(arguments.word(0), parse(arguments.last(1)))));
   }
 

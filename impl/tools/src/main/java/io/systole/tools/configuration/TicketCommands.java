@@ -4,16 +4,15 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.TicketChange;
 import io.systole.admin.catalog.ActionDescription;
-import io.systole.admin.catalog.SiteActions;
+import io.systole.admin.catalog.TicketAndTagActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.listing.TicketList;
-import io.systole.tools.ActionSyntax;
-import io.systole.tools.Command;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.ConfirmedCommand;
-import io.systole.tools.Context;
-import io.systole.tools.ListCommand;
-import io.systole.tools.UsageBuilder;
+import io.systole.tools.command.ActionSyntax;
+import io.systole.tools.command.Command;
+import io.systole.tools.command.ConfirmedCommand;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ListCommand;
+import io.systole.tools.command.Usage;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
@@ -26,31 +25,30 @@ public final class TicketCommands {
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
         new Change(
-            SiteActions.GRANT,
+            TicketAndTagActions.GRANT,
             "is granted",
             "The resources that need it start. This cluster cannot see whether another"
                 + " site has the ticket, so the command asks.",
             Optional.of("Are you sure that no other site has it?")),
         new Change(
-            SiteActions.REVOKE,
+            TicketAndTagActions.REVOKE,
             "is revoked",
             "The loss-policy of its constraints applies at once: resources stop, or"
                 + " their nodes are fenced. The command shows the plan and asks.",
             Optional.of("Revoke it?")),
         new Change(
-            SiteActions.STANDBY,
+            TicketAndTagActions.STANDBY,
             "is in standby",
             "They stop or are demoted, without a fencing. The site keeps the ticket.",
             Optional.empty()),
         new Change(
-            SiteActions.ACTIVATE,
+            TicketAndTagActions.ACTIVATE,
             "is active",
             "Its resources start again if it is granted.",
             Optional.empty()),
         new ListCommand<>(
-            new UsageBuilder("ticket list", "", "List the tickets")
-                .example("", "prints each ticket with its state and its resources")
-                .build(),
+            new Usage("ticket list", "", "List the tickets")
+                .example("", "prints each ticket with its state and its resources"),
             TicketList.class,
             session -> TicketList.of(session.cib().query("")),
             list ->
@@ -68,11 +66,11 @@ public final class TicketCommands {
 
     @Override
     public Usage usage() {
-      UsageBuilder usage =
+      Usage usage =
           ActionSyntax.usage(described)
               .description(description)
               .example("site-a", "site-a " + result + " afterwards");
-      return (asks.isPresent() ? usage.yes() : usage).build();
+      return asks.isPresent() ? usage.yes() : usage;
     }
 
     @Override

@@ -2,11 +2,12 @@ package io.systole.tools.pacemaker;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.nodes.NodeReferences;
-import io.systole.admin.nodes.NodeRemoval;
+import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
+import io.systole.setup.nodes.NodeReferences;
+import io.systole.setup.nodes.NodeRemoval;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /** {@code crm_node}: this node and the cluster's membership. */
-final class NodeTool implements PacemakerCommand {
+public final class NodeTool implements PacemakerCommand {
 
   @Override
   public String name() {
@@ -120,7 +121,7 @@ final class NodeTool implements PacemakerCommand {
     Element cib = access.query("");
     List<Element> entries =
         cib.descendants()
-            .filter(entry -> entry.is("node") || entry.is("node_state"))
+            .filter(entry -> entry.is("node") || entry.is(NodeState.TAG))
             .filter(entry ->
                 entry.id().equals(given) || NodeName.same(entry.attribute("uname", ""), given))
             .toList();

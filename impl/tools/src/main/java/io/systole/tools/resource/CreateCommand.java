@@ -3,17 +3,17 @@ package io.systole.tools.resource;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.actions.ChangeWarnings;
+import io.systole.admin.advice.ChangeWarnings;
 import io.systole.admin.catalog.ResourceEdits;
 import io.systole.admin.change.Changes;
 import io.systole.admin.edits.CreateResource;
 import io.systole.cib.CibVersion;
-import io.systole.tools.ActionSyntax;
-import io.systole.tools.ChangeOutput;
-import io.systole.tools.Command.Usage;
-import io.systole.tools.Context;
-import io.systole.tools.EditCommand;
-import io.systole.tools.ExitCode;
+import io.systole.tools.command.ActionSyntax;
+import io.systole.tools.command.ChangeOutput;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.EditCommand;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Instant;
@@ -35,8 +35,7 @@ final class CreateCommand implements EditCommand {
         .example("server systemd:nginx --group web", "runs nginx where the address is")
         .flag(
             ChangeOutput.DRY_RUN,
-            "Print the XML, with difference and plan as a comment, and change nothing.")
-        .build();
+            "Print the XML, with difference and plan as a comment, and change nothing.");
   }
 
   @Override

@@ -2,13 +2,13 @@ package io.systole.tools.simulate;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.SavedCib;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Origin;
-import io.systole.tools.ExitCode;
-import io.systole.tools.OutputFormat;
-import io.systole.tools.Terminal;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.OutputFormat;
+import io.systole.tools.command.Terminal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;

@@ -4,16 +4,15 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.access.SavedCib;
-import io.systole.admin.plan.SimulationResult;
-import io.systole.admin.view.CibQuestion;
+import io.systole.admin.cib.SavedCib;
+import io.systole.admin.simulate.SimulationResult;
 import io.systole.posix.PrivateFiles;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Simulation;
 import io.systole.scheduler.state.Origin;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -66,7 +65,7 @@ final class SimulateRun {
     Element cib = CibSource.of(context, line);
     Optional<SimulationResult> real =
         request.origin() == Origin.LIVE
-            ? new CibQuestion.Simulated(request).askIfRestricted(context.cib())
+            ? context.cib().askIfRestricted(new SimulationResult.Simulated(request))
             : Optional.empty();
     // A part of a valid CIB need not be valid.
     Optional<String> refusal = real.isEmpty() ? refusal(cib) : Optional.empty();

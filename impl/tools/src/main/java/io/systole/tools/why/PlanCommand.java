@@ -1,57 +1,47 @@
 package io.systole.tools.why;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.SavedCib;
+import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.SavedCib;
 import io.systole.admin.pictures.PlanPicture;
-import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.ProposedChange;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.Visibility;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Origin;
-import io.systole.tools.Context;
-import io.systole.tools.PictureFile;
-import io.systole.tools.ReadingCommand;
 import io.systole.tools.cib.CibCommands;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.PictureFile;
+import io.systole.tools.command.ReadingCommand;
+import io.systole.tools.command.Usage;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /** {@code systole plan --with FILE}: what a change to the CIB would do, before it is made. */
 public final class PlanCommand implements ReadingCommand<PlanPreview> {
 
   @Override
   public Usage usage() {
-    Options options = new Options().addOption(WhyCommand.CIB);
-    options.addOption(PictureFile.option("Draw the operations and their order there, as SVG."));
-    options.addOption(
-        Option.builder()
-            .longOpt("with")
-            .hasArg()
-            .argName("FILE")
-            .desc(
-                "The change: an element that is merged into its section as by cib modify, or a"
-                    + " <change> around edits (create, modify, replace, delete).")
-            .get());
-    return new Usage(
-        "plan",
-        "",
-        "Show what a change to the configuration would do",
-        "Applies the change to a copy of the CIB, plans for both, and shows what would be done on"
-            + " account of the change, and what has to be done in any case. Without --with it shows"
-            + " what the cluster is about to do. Nothing is changed.",
-        ImmutableList.of(
-            new Example("systole plan --with change.xml", "shows what change.xml would do"),
-            new Example(
-                "echo '<rsc_location id=\"l1\" rsc=\"web\" node=\"n2\" score=\"50\"/>'"
-                    + " | systole plan --with -",
-                "shows what a location constraint would do")),
-        options);
+    return new Usage("plan", "", "Show what a change to the configuration would do")
+        .description(
+            "Applies the change to a copy of the CIB, plans for both, and shows what would be done on"
+                + " account of the change, and what has to be done in any case. Without --with it shows"
+                + " what the cluster is about to do. Nothing is changed.")
+        .example("--with change.xml", "shows what change.xml would do")
+        .exampleLine(
+            "echo '<rsc_location id=\"l1\" rsc=\"web\" node=\"n2\" score=\"50\"/>'"
+                + " | systole plan --with -",
+            "shows what a location constraint would do")
+        .option(WhyCommand.CIB)
+        .option(PictureFile.option("Draw the operations and their order there, as SVG."))
+        .value(
+            "with",
+            "FILE",
+            "The change: an element that is merged into its section as by cib modify, or a"
+                + " <change> around edits (create, modify, replace, delete).");
   }
 
   @Override
@@ -72,14 +62,14 @@ public final class PlanCommand implements ReadingCommand<PlanPreview> {
     Optional<Element> change = file == null ? Optional.empty() : Optional.of(change(file));
     Origin origin = CibSource.origin(line);
     if (origin == Origin.LIVE
-        && new CibQuestion.Extent().ask(context.cib(), cib) != Visibility.Extent.ALL) {
+        && context.cib().ask(new CibQuestion.Extent(), cib) != Visibility.Extent.ALL) {
       if (PictureFile.isAsked(line)) {
         PictureFile.write(
             line,
             PlanPicture.of(
-                new CibQuestion.Sketched(change).ask(context.cib()), change.isPresent()));
+                context.cib().ask(new PlanPicture.Sketched(change)), change.isPresent()));
       }
-      return new CibQuestion.Plan(change, origin).ask(context.cib());
+      return context.cib().ask(new PlanPreview.PlanQuestion(change, origin));
     }
     long now = SavedCib.now(cib);
     Plan before = Forecast.plan(cib, now, origin);

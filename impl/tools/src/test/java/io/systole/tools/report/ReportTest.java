@@ -3,12 +3,12 @@ package io.systole.tools.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.systole.admin.secrets.Redaction;
+import io.systole.admin.cib.Redaction;
 import io.systole.admin.timeline.TimeSpan;
 import io.systole.testing.LoneNode;
 import io.systole.testing.cibs.SampleCluster;
-import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
+import io.systole.tools.command.ExitCode;
 import io.systole.xml.Xml;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -4,12 +4,12 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Ascii;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.attributes.AttributeHome;
+import io.systole.admin.cib.CibFragments;
 import io.systole.kernel.NodeName;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
+import io.systole.tools.command.Context;
+import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.ToolException;
 import io.systole.tools.pacemaker.LocalNode;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
