@@ -9,7 +9,7 @@ import io.systole.cib.graph.GraphException;
 import io.systole.cib.graph.GraphReader;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.conformance.binding.Names;
 import io.systole.conformance.binding.RecordValues;
 import io.systole.conformance.tla.Tla;
@@ -128,9 +128,11 @@ public record RecordReader(Names names) {
       case "TransitionGraph" -> emptyGraph();
       case "OrderRequest" -> {
         AgentName agent = new AgentName("ocf", "test", "Dummy");
-        Intent.Call call = new Intent.Call("db", agent, "start", 0, node, node);
-        Intent.Details details = new Intent.Details("", 0, Duration.ZERO, ImmutableSortedMap.of());
-        yield new OrderRequest(new Intent(KEY, call, Intent.Stage.OPEN, false, details), false, 0);
+        LedgerEntry.Call call = new LedgerEntry.Call("db", agent, "start", 0, node, node);
+        LedgerEntry.Details details =
+            new LedgerEntry.Details("", 0, Duration.ZERO, ImmutableSortedMap.of());
+        yield new OrderRequest(
+            new LedgerEntry(KEY, call, LedgerEntry.Stage.OPEN, false, details), false, 0);
       }
       default -> throw new IllegalArgumentException("there is no placeholder for " + type);
     };

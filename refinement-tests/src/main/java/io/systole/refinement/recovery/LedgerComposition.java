@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.Step;
@@ -138,7 +138,7 @@ public final class LedgerComposition implements Composition<LedgerWorld> {
     return new LedgerEvent.LedgerOpened(
         state.writes().last(),
         state.underWay().stream()
-            .map(one -> new Intent(one.key(), one.call(), one.stage(), false, one.details()))
+            .map(one -> new LedgerEntry(one.key(), one.call(), one.stage(), false, one.details()))
             .collect(ImmutableList.toImmutableList()));
   }
 

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.operations.ActionLimits;
@@ -74,19 +74,20 @@ record LedgerScenario(
   /** Orders are numbered from 1. */
   OrderRequest request(int number) {
     Order order = orders.get(number - 1);
-    Intent.Call call =
-        new Intent.Call(
+    LedgerEntry.Call call =
+        new LedgerEntry.Call(
             order.resource(),
             agentOf(order.resource()),
             order.operation(),
             order.mark() == Mark.RECURS ? 10_000 : 0,
             node(order.node()),
             node(order.node() == REMOTE ? 1 : order.node()));
-    Intent.Details details =
-        new Intent.Details(
+    LedgerEntry.Details details =
+        new LedgerEntry.Details(
             "", 0, Duration.ZERO, ImmutableSortedMap.of("migrate_target", "" + order.target()));
     return new OrderRequest(
-        new Intent(key(number), call, Intent.Stage.OPEN, order.mark() == Mark.KEPT, details),
+        new LedgerEntry(
+            key(number), call, LedgerEntry.Stage.OPEN, order.mark() == Mark.KEPT, details),
         order.mark() == Mark.URGENT,
         order.mark() == Mark.PREFERRED ? 1 : 0);
   }

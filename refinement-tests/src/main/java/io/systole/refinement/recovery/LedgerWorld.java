@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.conformance.binding.LedgerBinding;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Step;
@@ -71,7 +71,7 @@ public record LedgerWorld(
   LedgerWorld withEffectsCarriedOut() {
     Set<TransitionKey> timers = new TreeSet<>(deadlines);
     for (LedgerEffect effect : does) {
-      if (effect instanceof LedgerEffect.StartDeadline(Intent intent)) {
+      if (effect instanceof LedgerEffect.StartDeadline(LedgerEntry intent)) {
         timers.add(intent.key());
       } else if (effect instanceof LedgerEffect.CancelDeadline(TransitionKey key)) {
         timers.remove(key);

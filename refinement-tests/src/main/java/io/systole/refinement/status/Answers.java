@@ -8,7 +8,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.Sighting;
 import io.systole.conformance.binding.RecordValues;
 import io.systole.conformance.tla.Tla;
@@ -101,7 +101,7 @@ record Answers(StatusState status, SpecCib cib, SpecScope scope) {
             Map.of("cancels", OrderReader.cancels(order)),
             SpecAction.Contents.of(orders.forExecutor(order).without("transition-key")));
       }
-      case SpecEvent.OrderRecorded(Intent intent) -> {
+      case SpecEvent.OrderRecorded(LedgerEntry intent) -> {
         OrdersEvent.OrderRecorded event = facts.orderRecorded(intent);
         yield values(event, SpecAction.Contents.of(event.order().operation()));
       }
@@ -217,7 +217,7 @@ record Answers(StatusState status, SpecCib cib, SpecScope scope) {
   }
 
   private static Tla request(OrderRequest order) {
-    Intent intent = order.intent();
+    LedgerEntry intent = order.intent();
     Tla.Function details = (Tla.Function) VALUES.of(intent.details());
     Tla digest = Tla.of(intent.details().digest().replaceFirst("^[0-9a-f]{32}$", "digest"));
     Tla.Function request = (Tla.Function) VALUES.of(order);

@@ -14,7 +14,7 @@ import io.systole.cib.edit.CibEdits;
 import io.systole.cib.edit.EditResult;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.ClaimSection;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -245,7 +245,7 @@ public final class CaseRun {
       }
       case StatusEffect.UpdateLedger(LedgerEvent.LedgerOpened opened) -> {
         fields.putAll(Map.of("type", "LedgerOpened", "recorded", opened.recorded()));
-        fields.put("reported", Lists.transform(opened.reported(), Intent::key));
+        fields.put("reported", Lists.transform(opened.reported(), LedgerEntry::key));
       }
       case StatusEffect.PushDevices push -> fields.putAll(devices(push));
 

@@ -8,7 +8,7 @@ import io.systole.cib.CibSection;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.DutySection;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.StatusHistories;
@@ -99,7 +99,7 @@ final class CibReader {
     }
     return new SpecCib.Resource(
         entries.buildOrThrow(),
-        resource.attribute(Intent.LOCK, ""),
+        resource.attribute(LedgerEntry.LOCK, ""),
         resource
             .attribute(LedgerSection.LAST_NOTIFICATION)
             .flatMap(TransitionKey::parse)

@@ -10,7 +10,7 @@ import io.systole.cib.edit.CibEdits;
 import io.systole.cib.edit.EditResult;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.DutySection;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.NodeName;
@@ -167,7 +167,7 @@ final class CibWriter {
   static Element resource(NodeName node, String id, SpecCib.Resource resource) {
     Element.Builder element = withAgent("lrm_resource", id);
     if (!resource.lock().isEmpty()) {
-      element.attribute(Intent.LOCK, resource.lock());
+      element.attribute(LedgerEntry.LOCK, resource.lock());
     }
     if (resource.notified() != 0) {
       element.attribute(

@@ -4,7 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Duty;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.conformance.binding.Names;
 import io.systole.kernel.NodeName;
 import java.util.List;
@@ -21,7 +21,7 @@ public record SpecCib(
     String ban,
     List<Map<String, String>> levels,
     Map<String, State> states,
-    List<Intent> ledger,
+    List<LedgerEntry> ledger,
     List<Duty> duties,
     boolean granted) {
 

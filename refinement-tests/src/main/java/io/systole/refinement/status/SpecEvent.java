@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.nodes.NodesEffect;
@@ -58,7 +58,7 @@ public sealed interface SpecEvent {
 
   record FaultsDue() implements SpecEvent {}
 
-  record LedgerChanged(ImmutableList<Intent> entries) implements SpecEvent {}
+  record LedgerChanged(ImmutableList<LedgerEntry> entries) implements SpecEvent {}
 
   /** The CIB with all proposed edits arrives. */
   record EditsMade() implements SpecEvent {}
@@ -102,7 +102,7 @@ public sealed interface SpecEvent {
 
   record LimitsAsked() implements Question {}
 
-  record InheritedAsked(Intent intent) implements Question {}
+  record InheritedAsked(LedgerEntry intent) implements Question {}
 
   record AbsenteesAsked() implements Question {}
 
@@ -126,7 +126,7 @@ public sealed interface SpecEvent {
 
   record OrderArrived(SpecAction action) implements Question {}
 
-  record OrderRecorded(Intent intent) implements Question {}
+  record OrderRecorded(LedgerEntry intent) implements Question {}
 
   record Executed(TransitionKey key, NodeName node, String resource, SpecCib.Resource result)
       implements Question {}

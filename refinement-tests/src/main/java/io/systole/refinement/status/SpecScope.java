@@ -10,7 +10,7 @@ import com.google.common.collect.Maps;
 import io.systole.cib.graph.GraphException;
 import io.systole.cib.graph.GraphReader;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -79,7 +79,7 @@ public record SpecScope(
     boolean obstacle,
     boolean settled,
     List<Waiting> queue,
-    ImmutableList<Intent> ledger,
+    ImmutableList<LedgerEntry> ledger,
     long transition,
     Optional<Plan> plan,
     Map<TransitionKey, Integer> links) {
@@ -138,7 +138,7 @@ public record SpecScope(
         new TransitionState(transition, plan.map(Plan::run)),
         new LedgerState(
             true,
-            TreePMap.from(Maps.uniqueIndex(ledger, Intent::key)),
+            TreePMap.from(Maps.uniqueIndex(ledger, LedgerEntry::key)),
             LedgerState.CLOSED.foreign(),
             LedgerState.CLOSED.waiting(),
             LedgerState.CLOSED.holdings(),

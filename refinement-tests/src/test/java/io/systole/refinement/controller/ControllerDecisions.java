@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.lineage.StoredCib;
 import io.systole.conformance.binding.Names;
@@ -202,7 +202,7 @@ final class ControllerDecisions implements Trace {
   private static Stream<TransitionKey> awaited(ControllerState state) {
     return state.ledger().underWay().stream()
         .filter(intent -> !intent.call().is("notify"))
-        .map(Intent::key);
+        .map(LedgerEntry::key);
   }
 
   private List<Tla> effects(TracedStep step, ControllerState pre) {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cluster.group.GroupMessage;
 import io.systole.cluster.group.GroupsEffect;
 import io.systole.cluster.group.GroupsEvent;
@@ -116,7 +116,7 @@ class NameParityTest {
             LedgerEvent.class,
             ImmutableList.of(LedgerEffect.class),
             names(LedgerRefusal.class),
-            ImmutableList.of(Intent.Stage.class, Ending.class),
+            ImmutableList.of(LedgerEntry.Stage.class, Ending.class),
             LedgerInvariants.ALL.names(),
             PROTOCOLS.resolve("operations")),
         new Code(

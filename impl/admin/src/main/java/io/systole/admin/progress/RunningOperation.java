@@ -7,7 +7,7 @@ import com.google.common.base.CaseFormat;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.cib.Running;
 import io.systole.admin.cib.SavedCib;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.values.Values;
 import io.systole.kernel.PlainText;
@@ -125,8 +125,8 @@ public record RunningOperation(
         : elapsedSeconds / 60 + " min of at most " + limit / 60;
   }
 
-  private static Optional<RunningOperation> of(Intent intent, ClusterState cluster) {
-    Intent.Call call = intent.call();
+  private static Optional<RunningOperation> of(LedgerEntry intent, ClusterState cluster) {
+    LedgerEntry.Call call = intent.call();
     Node node = cluster.node(call.node().value());
     Optional<Long> timeout = timeoutMillis(intent, cluster);
     if (node == null || !node.online() || timeout.isEmpty()) {
@@ -155,7 +155,7 @@ public record RunningOperation(
   }
 
   /** Empty if only a history names the resource. Access lists may hide it, so it is not shown. */
-  private static Optional<Long> timeoutMillis(Intent intent, ClusterState cluster) {
+  private static Optional<Long> timeoutMillis(LedgerEntry intent, ClusterState cluster) {
     if (!intent.details().timeout().isZero()) {
       return Optional.of(intent.details().timeout().toMillis());
     }

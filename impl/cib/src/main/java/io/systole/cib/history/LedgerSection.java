@@ -30,7 +30,7 @@ public final class LedgerSection {
   private LedgerSection() {}
 
   /** The entries in a {@code <status>}. Users can edit the status, so bad entries are skipped. */
-  public static ImmutableList<Intent> read(Element status) {
+  public static ImmutableList<LedgerEntry> read(Element status) {
     Element ledger = status.child(TAG).orElse(Element.of(TAG));
     return ledger.children("intent").stream()
         .flatMap(entry -> intent(entry, ledger).stream())
@@ -38,7 +38,7 @@ public final class LedgerSection {
   }
 
   /** The {@code <status>} with these entries in place of its own. The claims stay. */
-  public static Element with(Element status, Collection<Intent> intents) {
+  public static Element with(Element status, Collection<LedgerEntry> intents) {
     if (intents.isEmpty() && status.child(TAG).isEmpty()) {
       return status;
     }
@@ -63,7 +63,7 @@ public final class LedgerSection {
 
   /** The edits after which a CIB has exactly these entries, and the updated claims. */
   public static ImmutableList<CibEdit> edits(
-      Collection<Intent> intents, ClaimSection.Update update, NodeName dc, long epoch) {
+      Collection<LedgerEntry> intents, ClaimSection.Update update, NodeName dc, long epoch) {
     Element ledger =
         Element.of(TAG)
             .withChildren(
@@ -79,10 +79,10 @@ public final class LedgerSection {
   }
 
   /** Writes the entries. Equal notification variables are stored once, because they are long. */
-  private static Element write(Collection<Intent> intents) {
+  private static Element write(Collection<LedgerEntry> intents) {
     Element.Builder ledger = Element.builder(TAG);
     Map<Map<String, String>, String> metas = new LinkedHashMap<>();
-    for (Intent intent : intents) {
+    for (LedgerEntry intent : intents) {
       Element.Builder entry = entry(intent);
       if (!intent.details().meta().isEmpty()) {
         entry.attribute(
@@ -95,8 +95,8 @@ public final class LedgerSection {
     return ledger.build();
   }
 
-  private static Element.Builder entry(Intent intent) {
-    Intent.Call call = intent.call();
+  private static Element.Builder entry(LedgerEntry intent) {
+    LedgerEntry.Call call = intent.call();
     return Element.builder("intent")
         .attribute("id", intent.key().toString())
         .attribute("resource", call.resource())
@@ -114,10 +114,10 @@ public final class LedgerSection {
         .attribute("timeout", intent.details().timeout().toMillis());
   }
 
-  private static Optional<Intent> intent(Element entry, Element ledger) {
+  private static Optional<LedgerEntry> intent(Element entry, Element ledger) {
     Optional<TransitionKey> key = TransitionKey.parse(entry.id());
-    Optional<Intent.Stage> stage =
-        Stream.of(Intent.Stage.values())
+    Optional<LedgerEntry.Stage> stage =
+        Stream.of(LedgerEntry.Stage.values())
             .filter(one -> Ascii.equalsIgnoreCase(one.name(), entry.attribute("stage", "")))
             .findFirst();
     String node = entry.attribute("node", "");
@@ -128,8 +128,8 @@ public final class LedgerSection {
         || !NodeName.isValid(performer)) {
       return Optional.empty();
     }
-    Intent.Call call =
-        new Intent.Call(
+    LedgerEntry.Call call =
+        new LedgerEntry.Call(
             entry.attribute("resource", ""),
             new AgentName(
                 entry.attribute("agent-class", ""),
@@ -140,12 +140,12 @@ public final class LedgerSection {
             new NodeName(node),
             new NodeName(performer));
     boolean kept = Values.isTrue(entry.attribute("kept", ""));
-    return Optional.of(new Intent(key.get(), call, stage.get(), kept, details(entry, ledger)));
+    return Optional.of(new LedgerEntry(key.get(), call, stage.get(), kept, details(entry, ledger)));
   }
 
-  private static Intent.Details details(Element entry, Element ledger) {
+  private static LedgerEntry.Details details(Element entry, Element ledger) {
     int meta = entry.attribute("meta").map(id -> ledger.indexOf("intent_meta", id)).orElse(-1);
-    return new Intent.Details(
+    return new LedgerEntry.Details(
         entry.attribute("digest", ""),
         number(entry, "since"),
         Duration.ofMillis(number(entry, "timeout")),

@@ -29,7 +29,7 @@ public final class RunningOperations {
   private RunningOperations() {}
 
   /** The running operations, also on lost nodes. Only operations in the ledger have a timeout. */
-  public static ImmutableList<Intent> in(Element cib) {
+  public static ImmutableList<LedgerEntry> in(Element cib) {
     return entries(cib).stream().filter(RunningOperations::runs).collect(toImmutableList());
   }
 
@@ -73,7 +73,7 @@ public final class RunningOperations {
    * The pending entries without a result, including recurring operations. A DC without a ledger may
    * have ordered these operations, so they are kept until a plan has decided what must follow.
    */
-  public static ImmutableList<Intent> reported(Element cib) {
+  public static ImmutableList<LedgerEntry> reported(Element cib) {
     return StatusHistories.pending(cib).stream()
         .flatMap(one ->
             one
@@ -85,12 +85,12 @@ public final class RunningOperations {
         .collect(toImmutableList());
   }
 
-  private static boolean runs(Intent intent) {
+  private static boolean runs(LedgerEntry intent) {
     return intent.isOpen() && (intent.call().hasEffect() || intent.call().isProbe());
   }
 
-  private static Collection<Intent> entries(Element cib) {
-    Map<String, Intent> all = new LinkedHashMap<>();
+  private static Collection<LedgerEntry> entries(Element cib) {
+    Map<String, LedgerEntry> all = new LinkedHashMap<>();
     ledger(cib).forEach(one -> all.put(identity(one), one));
     reported(cib).stream()
         .filter(RunningOperations::runs)
@@ -99,41 +99,42 @@ public final class RunningOperations {
   }
 
   /** Adds resource and node to the key, since keys may repeat in an edited or generated CIB. */
-  private static String identity(Intent intent) {
-    Intent.Call call = intent.call();
+  private static String identity(LedgerEntry intent) {
+    LedgerEntry.Call call = intent.call();
     return intent.key() + " " + call.resource() + " " + NodeName.key(call.node().value());
   }
 
-  private static Stream<Intent> ledger(Element cib) {
+  private static Stream<LedgerEntry> ledger(Element cib) {
     return cib.child("status").map(LedgerSection::read).orElse(ImmutableList.of()).stream()
         .flatMap(one -> current(one, StatusHistories.of(cib, one.call())).stream());
   }
 
   /** Applies a result that the history already has. The DC updates the ledger a moment later. */
-  private static Optional<Intent> current(Intent intent, Element history) {
+  private static Optional<LedgerEntry> current(LedgerEntry intent, Element history) {
     Optional<Boolean> success = StatusHistories.successOf(intent.key(), history);
     if (!intent.isOpen() || success.isEmpty()) {
       return Optional.of(intent);
     }
-    return Optional.of(intent.at(success.get() ? Intent.Stage.DONE : Intent.Stage.FAILED))
-        .filter(Intent::kept);
+    return Optional.of(intent.at(success.get() ? LedgerEntry.Stage.DONE : LedgerEntry.Stage.FAILED))
+        .filter(LedgerEntry::kept);
   }
 
-  private static Intent intent(TransitionKey key, StatusHistories.Entry pending) {
+  private static LedgerEntry intent(TransitionKey key, StatusHistories.Entry pending) {
     Element entry = pending.entry().element();
-    Intent.Details details =
-        new Intent.Details(
+    LedgerEntry.Details details =
+        new LedgerEntry.Details(
             entry.attribute("op-digest", ""),
             Math.max(0, Values.strictNumber(entry.attribute("last-rc-change", "")).orElse(0L)),
             Duration.ZERO,
-            ImmutableSortedMap.copyOf(Maps.filterKeys(entry.attributes(), Intent.ENDS::contains)));
-    Intent.Call call = call(pending);
-    return new Intent(key, call, Intent.Stage.OPEN, call.changesRole(), details);
+            ImmutableSortedMap.copyOf(
+                Maps.filterKeys(entry.attributes(), LedgerEntry.ENDS::contains)));
+    LedgerEntry.Call call = call(pending);
+    return new LedgerEntry(key, call, LedgerEntry.Stage.OPEN, call.changesRole(), details);
   }
 
-  private static Intent.Call call(StatusHistories.Entry pending) {
+  private static LedgerEntry.Call call(StatusHistories.Entry pending) {
     Element history = pending.history();
-    return new Intent.Call(
+    return new LedgerEntry.Call(
         history.id(),
         StatusHistories.agentOf(history),
         pending.entry().operation(),
@@ -142,9 +143,9 @@ public final class RunningOperations {
         pending.performer());
   }
 
-  private static Element withPending(Element cib, Predicate<Intent> shown) {
+  private static Element withPending(Element cib, Predicate<LedgerEntry> shown) {
     Element result = cib;
-    for (Intent intent : ledger(cib).filter(RunningOperations::runs).filter(shown).toList()) {
+    for (LedgerEntry intent : ledger(cib).filter(RunningOperations::runs).filter(shown).toList()) {
       if (OperationRecord.in(StatusHistories.of(cib, intent.call())).stream()
           .noneMatch(one -> one.isOf(intent.key()))) {
         result =
@@ -154,8 +155,8 @@ public final class RunningOperations {
     return result;
   }
 
-  private static Element pending(Intent intent) {
-    Intent.Call call = intent.call();
+  private static Element pending(LedgerEntry intent) {
+    LedgerEntry.Call call = intent.call();
     return Element.builder(OperationRecord.TAG)
         .attribute("id", call.resource() + "_pending_" + call.operation() + "_0")
         .attribute("operation_key", call.resource() + "_" + call.operation() + "_0")
@@ -167,7 +168,7 @@ public final class RunningOperations {
         .attribute("interval", 0)
         .attribute("last-rc-change", intent.details().sinceSeconds())
         .attribute("op-digest", intent.details().digest())
-        .attributes(Maps.filterKeys(intent.details().meta(), Intent.ENDS::contains))
+        .attributes(Maps.filterKeys(intent.details().meta(), LedgerEntry.ENDS::contains))
         .build();
   }
 }

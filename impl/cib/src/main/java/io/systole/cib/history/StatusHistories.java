@@ -22,7 +22,7 @@ public final class StatusHistories {
   private StatusHistories() {}
 
   /** Changes the history of a call's resource. A missing history is added to the node's state. */
-  public static Element edit(Element cib, Intent.Call call, UnaryOperator<Element> change) {
+  public static Element edit(Element cib, LedgerEntry.Call call, UnaryOperator<Element> change) {
     UnaryOperator<Element> ofAll =
         all -> {
           int place = all.indexOf(HISTORY, call.resource());
@@ -42,7 +42,7 @@ public final class StatusHistories {
   }
 
   /** The history to which a call belongs; an empty history if there is none. */
-  static Element of(Element cib, Intent.Call call) {
+  static Element of(Element cib, LedgerEntry.Call call) {
     return find(cib, call.resource(), call.node()).orElseGet(() -> empty(call));
   }
 
@@ -124,7 +124,7 @@ public final class StatusHistories {
   }
 
   /** A history without entries for the resource of a call. */
-  public static Element empty(Intent.Call call) {
+  public static Element empty(LedgerEntry.Call call) {
     return Element.builder(HISTORY)
         .attribute("id", call.resource())
         .attribute("class", call.agent().standard())

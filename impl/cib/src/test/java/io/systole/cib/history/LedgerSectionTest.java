@@ -32,12 +32,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The ledger survives its way through the CIB, and a damaged entry harms no other. */
 class LedgerSectionTest {
   private static final Element STATUS = Element.of("status");
-  private static final Intent FIRST = intent(1, "a", ImmutableSortedMap.of("notify_type", "pre"));
-  private static final Intent SECOND = intent(2, "b", FIRST.details().meta());
+  private static final LedgerEntry FIRST =
+      intent(1, "a", ImmutableSortedMap.of("notify_type", "pre"));
+  private static final LedgerEntry SECOND = intent(2, "b", FIRST.details().meta());
 
   @Property(tries = 200)
   void entriesAreReadAsWritten(
-      @ForAll("ledgers") List<Intent> earlier, @ForAll("ledgers") List<Intent> entries)
+      @ForAll("ledgers") List<LedgerEntry> earlier, @ForAll("ledgers") List<LedgerEntry> entries)
       throws XmlException {
     Element status = LedgerSection.with(LedgerSection.with(STATUS, earlier), entries);
     assertEquals(entries, LedgerSection.read(Xml.parse(Xml.write(status))));
@@ -45,7 +46,7 @@ class LedgerSectionTest {
 
   @Property(tries = 100)
   void editsReplaceAllEntriesAndKeepTheConfiguration(
-      @ForAll("ledgers") List<Intent> earlier, @ForAll("ledgers") List<Intent> entries) {
+      @ForAll("ledgers") List<LedgerEntry> earlier, @ForAll("ledgers") List<LedgerEntry> entries) {
     Cib cib = edited(edited(Cib.empty(), earlier), entries);
     assertEquals(entries, LedgerSection.read(cib.status()));
     assertEquals(1, cib.status().children().size());
@@ -53,7 +54,7 @@ class LedgerSectionTest {
   }
 
   @Provide
-  Arbitrary<List<Intent>> ledgers() {
+  Arbitrary<List<LedgerEntry>> ledgers() {
     Arbitrary<String> texts = Arbitraries.strings().withChars("ab:0 <&\"'ü").ofMaxLength(4);
     Arbitrary<Map<String, String>> metas =
         Arbitraries.maps(Arbitraries.of("migrate_target", "notify_type", "shutdown-lock"), texts)
@@ -61,7 +62,7 @@ class LedgerSectionTest {
     return Combinators.combine(Arbitraries.integers().between(0, 999), texts, metas)
         .as(LedgerSectionTest::intent)
         .list()
-        .uniqueElements(Intent::key)
+        .uniqueElements(LedgerEntry::key)
         .ofMaxSize(6);
   }
 
@@ -85,7 +86,7 @@ class LedgerSectionTest {
   @ParameterizedTest
   @CsvSource({"''", "soon", "-5"})
   void aBadNumberIsZero(String value) {
-    Intent read =
+    LedgerEntry read =
         damaged(entry -> entry.with("interval", value).with("since", value).with("timeout", value))
             .getFirst();
     assertEquals(0, read.call().intervalMillis());
@@ -100,22 +101,22 @@ class LedgerSectionTest {
         damaged(entry -> entry.with("meta", "gone")));
   }
 
-  private static Intent intent(int number, String text, Map<String, String> meta) {
+  private static LedgerEntry intent(int number, String text, Map<String, String> meta) {
     AgentName agent =
         number % 5 == 0 ? new AgentName("systemd", "", text) : AgentName.ocf("heartbeat", text);
-    return new Intent(
+    return new LedgerEntry(
         new TransitionKey(number, 3, number % 9, "dc"),
-        new Intent.Call(text, agent, "notify", number, new NodeName("r1"), new NodeName("n1")),
-        Iterables.get(Iterables.cycle(Intent.Stage.values()), number % 100),
+        new LedgerEntry.Call(text, agent, "notify", number, new NodeName("r1"), new NodeName("n1")),
+        Iterables.get(Iterables.cycle(LedgerEntry.Stage.values()), number % 100),
         number % 3 == 0,
-        new Intent.Details(
+        new LedgerEntry.Details(
             "digest" + text,
             number * 10_000_000L,
             Duration.ofSeconds(number),
             ImmutableSortedMap.copyOf(meta)));
   }
 
-  private static Cib edited(Cib cib, List<Intent> entries) {
+  private static Cib edited(Cib cib, List<LedgerEntry> entries) {
     ClaimSection.Update none =
         new ClaimSection.Update(ImmutableList.of(), ImmutableList.of(), ImmutableList.of(), 0);
     EditResult result =
@@ -127,7 +128,7 @@ class LedgerSectionTest {
     return LedgerSection.with(STATUS, ImmutableList.of(FIRST, SECOND)).children().getFirst();
   }
 
-  private static ImmutableList<Intent> damaged(UnaryOperator<Element> damage) {
+  private static ImmutableList<LedgerEntry> damaged(UnaryOperator<Element> damage) {
     Element ledger = ledger();
     return LedgerSection.read(
         STATUS.plus(ledger.withChild(0, damage.apply(ledger.children().getFirst()))));

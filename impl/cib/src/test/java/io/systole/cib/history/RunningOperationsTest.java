@@ -44,7 +44,7 @@ final class RunningOperationsTest {
     assertFalse(RunningOperations.any(cib(INTENT, PENDING + RESULT)));
     Element kept = cib(INTENT.replace("stage", "kept='true' stage"), RESULT);
     assertEquals(List.of(), RunningOperations.in(kept));
-    assertEquals(Intent.Stage.DONE, ledger(kept).getFirst().stage());
+    assertEquals(LedgerEntry.Stage.DONE, ledger(kept).getFirst().stage());
   }
 
   @Test
@@ -62,7 +62,7 @@ final class RunningOperationsTest {
     assertTrue(AlertEvents.operation(Xml.parse(PENDING), "n1").isEmpty());
   }
 
-  private static List<Intent> ledger(Element cib) {
+  private static List<LedgerEntry> ledger(Element cib) {
     return LedgerSection.read(RunningOperations.inLedger(cib).child("status").orElseThrow());
   }
 

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.operations.ActionLimits;
@@ -41,7 +41,7 @@ public record LedgerBinding(
 
   /** The binding for one step of a trace; empty if the specification does not cover that step. */
   public static Optional<LedgerBinding> of(LedgerState pre, LedgerEvent event) {
-    List<Intent> intents = new ArrayList<>(pre.entries().values());
+    List<LedgerEntry> intents = new ArrayList<>(pre.entries().values());
     byTurn(pre.waiting()).forEach(request -> intents.add(request.intent()));
     Set<NodeName> sites = new TreeSet<>(Lists.transform(intents, one -> one.call().node()));
     if (event instanceof LedgerEvent.DispatchDue(ActionLimits limits, _)
@@ -149,20 +149,20 @@ public record LedgerBinding(
       case LedgerEffect.ReportRefusal refusal ->
           Tla.record("type", type, "order", claims().of(refusal.order()));
       case LedgerEffect.ReportDoubt _ -> Tla.record("type", type);
-      case LedgerEffect.SendOrder(Intent intent) ->
+      case LedgerEffect.SendOrder(LedgerEntry intent) ->
           Tla.record("type", type, "intent", intent(intent));
-      case LedgerEffect.StartDeadline(Intent intent) ->
+      case LedgerEffect.StartDeadline(LedgerEntry intent) ->
           Tla.record("type", type, "intent", intent(intent));
       case LedgerEffect.CancelDeadline(TransitionKey key) ->
           Tla.record("type", type, "key", key(key));
       case LedgerEffect.AskExecutor(NodeName performer) ->
           Tla.record("type", type, "performer", node(performer));
-      case LedgerEffect.ReportEnd(Intent intent, Ending ending) ->
+      case LedgerEffect.ReportEnd(LedgerEntry intent, Ending ending) ->
           Tla.record("type", type, "intent", intent(intent), "ending", Tla.of(ending.name()));
     };
   }
 
-  public Tla intents(Collection<Intent> intents) {
+  public Tla intents(Collection<LedgerEntry> intents) {
     return Tla.set(intents.stream().map(this::intent).toList());
   }
 
@@ -186,7 +186,7 @@ public record LedgerBinding(
         "priority", Tla.of(request.priority()));
   }
 
-  private Tla intent(Intent intent) {
+  private Tla intent(LedgerEntry intent) {
     return Tla.record(
         "key", key(intent.key()),
         "call", call(intent.call()),
@@ -196,7 +196,7 @@ public record LedgerBinding(
         "kept", Tla.of(intent.kept()));
   }
 
-  private Tla call(Intent.Call call) {
+  private Tla call(LedgerEntry.Call call) {
     String other = call.agent().isFenceDevice() ? "device" : "service";
     return Tla.record(
         "resource", ClaimValues.id(call.resource()),

@@ -6,7 +6,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.graph.ActionKind;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Task;
@@ -92,9 +92,9 @@ public final class CibFacts {
     return new StatusEvent.Expected(
         round.fenced(),
         ledger.underWay().stream()
-            .map(Intent::call)
+            .map(LedgerEntry::call)
             .filter(call -> call.is(Task.STOP))
-            .map(Intent.Call::resource)
+            .map(LedgerEntry.Call::resource)
             .collect(toImmutableList()),
         ledger.writes().last().stream()
             .filter(one -> one.call().is(Task.NOTIFY) && ledger.underWay(one.key()).isPresent())
@@ -317,7 +317,7 @@ public final class CibFacts {
   }
 
   /** The order for an entry that the ledger has recorded. Only the running plan has unsent ones. */
-  public OrdersEvent.OrderRecorded orderRecorded(Intent intent) {
+  public OrdersEvent.OrderRecorded orderRecorded(LedgerEntry intent) {
     DcRound round = facts.dcRound();
     // Members of an earlier release report no places, and confirm no order.
     boolean witnessed =

@@ -2,7 +2,7 @@ package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.options.OptionValues;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -130,7 +130,7 @@ record Facts(Machines machines, ControllerState state) {
 
   /** The end of an operation that the ledger has under way. */
   PlannerEvent result(TransitionKey key, Ending ending) {
-    Intent.Call call = state.ledger().underWay(key).orElseThrow().call();
+    LedgerEntry.Call call = state.ledger().underWay(key).orElseThrow().call();
     return result(call.resource() + " on " + call.node(), Optional.of(key), ending);
   }
 }

@@ -1,6 +1,6 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
@@ -48,7 +48,7 @@ final class MessageRoutes {
                       facts.cib().witnessAfter(witness))
                   : new OrdersEvent.WitnessAsked(sender, witness, read(order), facts.authority()));
       case ControllerMessage.OrderEnded ended -> {
-        Optional<Intent> intent = ledger.underWay(ended.key());
+        Optional<LedgerEntry> intent = ledger.underWay(ended.key());
         to.orders.send(
             new OrdersEvent.EndReported(
                 ended.key(),

@@ -1,7 +1,7 @@
 package io.systole.protocol.controller;
 
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.RefusedOrder;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
@@ -39,13 +39,13 @@ final class OrderRoutes {
           to.planner.send(
               new PlannerEvent.PlanWanted(
                   PlanDemand.Level.REFUTED, "a claim has not ended as planned"));
-      case LedgerEffect.SendOrder(Intent intent) -> {
+      case LedgerEffect.SendOrder(LedgerEntry intent) -> {
         to.orders.send(facts.cib().orderRecorded(intent));
         if (intent.call().hasEffect()) {
           to.planner.send(new PlannerEvent.OrderSent());
         }
       }
-      case LedgerEffect.StartDeadline(Intent intent) ->
+      case LedgerEffect.StartDeadline(LedgerEntry intent) ->
           to.start(
               Timer.of(Timer.Kind.OPERATION, intent.key()),
               TimerDurations.forOperation(intent.details().timeout(), clusterDelay(facts)));
@@ -53,7 +53,7 @@ final class OrderRoutes {
           to.cancel(Timer.of(Timer.Kind.OPERATION, key));
       case LedgerEffect.AskExecutor(NodeName node) ->
           to.nodes.send(new NodesEvent.MemberOverdue(node));
-      case LedgerEffect.ReportEnd(Intent intent, Ending ending) ->
+      case LedgerEffect.ReportEnd(LedgerEntry intent, Ending ending) ->
           facts
               .cib()
               .awaiting(intent.key())

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.resources.Allowances;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
@@ -97,12 +97,12 @@ final class PlanRoutes {
     return facts.state().ledger().holdings().around().allowed();
   }
 
-  private static void inherit(Router to, Facts facts, Intent intent) {
+  private static void inherit(Router to, Facts facts, LedgerEntry intent) {
     InheritedOperation inherited =
         LedgerTakeover.inherited(
             facts.state().status().cib(), facts.cib().ids(), facts.dcRound().members(), intent);
     if (inherited.succeeded().isPresent()) {
-      Intent.Call call = intent.call();
+      LedgerEntry.Call call = intent.call();
       facts
           .cib()
           .sightings()

@@ -9,7 +9,7 @@ import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.Sets;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.Claim.Role;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.RefusedOrder;
 import io.systole.cib.history.RefusedOrder.Cause;
 import io.systole.cib.resources.Allowances;
@@ -35,23 +35,23 @@ final class Guard {
   private final Surroundings around;
 
   /** The entries of the ledger, by the configured id of their resource. */
-  private final ListMultimap<String, Intent> entries =
+  private final ListMultimap<String, LedgerEntry> entries =
       MultimapBuilder.treeKeys().arrayListValues().build();
 
-  Guard(Holdings holdings, Collection<Intent> entries) {
+  Guard(Holdings holdings, Collection<LedgerEntry> entries) {
     this.claims = holdings.claims();
     this.around = holdings.around();
     entries.forEach(this::take);
   }
 
-  void take(Intent intent) {
+  void take(LedgerEntry intent) {
     if (isDecisive(intent.call())) {
       entries.put(Allowances.configuredId(intent.call().resource()), intent);
     }
   }
 
   /** Whether its result can end or make a claim. */
-  static boolean isDecisive(Intent.Call call) {
+  static boolean isDecisive(LedgerEntry.Call call) {
     return call.isClaimed() && (call.changesRole() || call.isProbe());
   }
 
@@ -59,8 +59,8 @@ final class Guard {
    * Whether the order has to wait, because it could run beside an activation for the same node. Its
    * result would then prove nothing.
    */
-  boolean overlaps(Intent order) {
-    Intent.Call call = order.call();
+  boolean overlaps(LedgerEntry order) {
+    LedgerEntry.Call call = order.call();
     if (!isDecisive(call)) {
       return false;
     }
@@ -74,8 +74,8 @@ final class Guard {
   }
 
   /** Whether the order has to wait, because a remote node has yet to report its claims. */
-  boolean awaitsReport(Intent order) {
-    Intent.Call call = order.call();
+  boolean awaitsReport(LedgerEntry order) {
+    LedgerEntry.Call call = order.call();
     return call.isClaimed()
         && claims
             .ofId(Claim.ANY)
@@ -84,8 +84,8 @@ final class Guard {
   }
 
   /** Why an activation is refused; empty if it may begin. */
-  Optional<RefusedOrder> objection(Intent order) {
-    Intent.Call call = order.call();
+  Optional<RefusedOrder> objection(LedgerEntry order) {
+    LedgerEntry.Call call = order.call();
     if (!call.activates() || !call.isClaimed()) {
       return Optional.empty();
     }
@@ -138,7 +138,7 @@ final class Guard {
   }
 
   /** A migrating instance of a clone has two claims. A right plan may have to wait for one. */
-  boolean excuses(RefusedOrder refused, Intent.Call call) {
+  boolean excuses(RefusedOrder refused, LedgerEntry.Call call) {
     return refused.cause() == Cause.INSTANCES
         && around.allowed().of(call.resource()).instances() > 1
         && entriesOf(call).anyMatch(entry -> entry.call().migrates());
@@ -164,7 +164,7 @@ final class Guard {
   }
 
   /** The claims of all instances of a resource, with those that its open activations will make. */
-  private Stream<Claim> held(Intent.Call call) {
+  private Stream<Claim> held(LedgerEntry.Call call) {
     Stream<Claim> coming =
         entriesOf(call)
             .filter(entry -> entry.isOpen() && entry.call().activates())
@@ -173,11 +173,11 @@ final class Guard {
         .filter(claim -> around.counts(claim.resource(), claim.node()));
   }
 
-  private Stream<Intent> entriesOf(Intent.Call call) {
+  private Stream<LedgerEntry> entriesOf(LedgerEntry.Call call) {
     return entries.get(Allowances.configuredId(call.resource())).stream();
   }
 
-  private static Set<NodeName> ends(Intent intent) {
+  private static Set<NodeName> ends(LedgerEntry intent) {
     return ImmutableSet.of(Claim.spelling(intent.call().node()), Claim.spelling(intent.target()));
   }
 
@@ -193,7 +193,7 @@ final class Guard {
   }
 
   private static Optional<RefusedOrder> refusal(
-      Intent.Call call, Cause cause, Stream<NodeName> others) {
+      LedgerEntry.Call call, Cause cause, Stream<NodeName> others) {
     return Optional.of(
         new RefusedOrder(
             call.resource(),

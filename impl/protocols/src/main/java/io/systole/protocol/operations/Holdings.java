@@ -4,7 +4,7 @@ import com.google.common.collect.Comparators;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.Claim.Arrival;
 import io.systole.cib.history.Claim.Role;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.Sighting;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
@@ -59,7 +59,7 @@ public record Holdings(Claims claims, Surroundings around) {
     return all;
   }
 
-  static Claim madeBy(Intent activation) {
+  static Claim madeBy(LedgerEntry activation) {
     return Claim.of(
         activation.call().resource(),
         activation.target(),
@@ -68,8 +68,8 @@ public record Holdings(Claims claims, Surroundings around) {
   }
 
   /** An order that was sent has ended. A history may be erased, so any ending leaves a claim. */
-  Holdings after(Intent intent, Ending ending) {
-    Intent.Call call = intent.call();
+  Holdings after(LedgerEntry intent, Ending ending) {
+    LedgerEntry.Call call = intent.call();
     if (!call.isClaimed()) {
       return this;
     }

@@ -13,7 +13,7 @@ import com.google.common.collect.Sets;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.RefusedOrder;
 import io.systole.cib.history.Sighting;
 import io.systole.kernel.Machine;
@@ -84,14 +84,14 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
             Sets.difference(keys(opened.reported()), keys(opened.recorded())));
     LedgerState next =
         state.opened(foreign).with(state.writes().having(opened.recorded(), Claims.NONE));
-    for (Intent intent : Iterables.concat(opened.reported(), opened.recorded())) {
+    for (LedgerEntry intent : Iterables.concat(opened.reported(), opened.recorded())) {
       next = next.with(intent);
     }
     return Step.to(next, Lists.transform(next.underWay(), LedgerEffect.StartDeadline::new));
   }
 
-  private static Set<TransitionKey> keys(List<Intent> intents) {
-    return intents.stream().map(Intent::key).collect(toImmutableSet());
+  private static Set<TransitionKey> keys(List<LedgerEntry> intents) {
+    return intents.stream().map(LedgerEntry::key).collect(toImmutableSet());
   }
 
   /** Spec: LedgerNode!ClaimsInherited. */
@@ -114,7 +114,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         seen.key()
             .filter(key -> sighting.exact() && (hasLeft || !state.foreign().contains(key)))
             .flatMap(state::underWay)
-            .map(Intent::call)
+            .map(LedgerEntry::call)
             .filter(call -> Guard.isDecisive(call) && call.resource().equals(sighting.resource()))
             .filter(call -> NodeName.same(call.node().value(), sighting.node().value()))
             .isPresent();
@@ -172,7 +172,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     ImmutableSet.Builder<TransitionKey> unsent = ImmutableSet.builder();
     List<RefusedOrder> refused = new ArrayList<>();
     for (WaitingOrders.Turn turn : admitted(state, due.limits(), refused)) {
-      Intent intent = turn.request().intent().since(due.nowSeconds());
+      LedgerEntry intent = turn.request().intent().since(due.nowSeconds());
       draft.state = draft.state.with(draft.state.waiting().minus(turn)).with(intent);
       if (intent.call().hasEffect()) {
         unsent.add(intent.key());
@@ -198,7 +198,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     PriorityQueue<WaitingOrders.Turn> heads = new PriorityQueue<>(state.waiting().heads());
     while (!heads.isEmpty()) {
       WaitingOrders.Turn turn = heads.remove();
-      Intent order = turn.request().intent();
+      LedgerEntry order = turn.request().intent();
       if (!occupancy.hasPlaceFor(turn.request())) {
         continue;
       }
@@ -232,7 +232,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   /** Spec: LedgerNode!OperationEnded. */
   private static Step<LedgerState, LedgerEffect> ended(
       LedgerState state, LedgerEvent.OperationEnded ended) {
-    Optional<Intent> intent = state.underWay(ended.key());
+    Optional<LedgerEntry> intent = state.underWay(ended.key());
     if (intent.isEmpty()) {
       return Step.refuse(state, LedgerRefusal.NOT_UNDER_WAY);
     }
@@ -249,8 +249,8 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
    */
   private static Step<LedgerState, LedgerEffect> fenced(LedgerState state, NodeName node) {
     Draft draft = new Draft(state);
-    for (Intent intent : state.entries().values()) {
-      Intent.Call call = intent.call();
+    for (LedgerEntry intent : state.entries().values()) {
+      LedgerEntry.Call call = intent.call();
       boolean harmless = call.node().equals(node) && !call.is(Task.MIGRATE_TO);
       if (!call.node().equals(node) && !call.performer().equals(node)) {
         continue;
@@ -259,8 +259,8 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         draft.end(intent, Ending.NEVER_BEGUN);
       } else if (intent.isOpen()) {
         draft.end(intent, harmless ? Ending.FAILED : Ending.UNKNOWN);
-      } else if (harmless && intent.stage() == Intent.Stage.LOST) {
-        draft.state = draft.state.with(intent.at(Intent.Stage.FAILED));
+      } else if (harmless && intent.stage() == LedgerEntry.Stage.LOST) {
+        draft.state = draft.state.with(intent.at(LedgerEntry.Stage.FAILED));
       }
     }
     return draft.step();
@@ -268,7 +268,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
 
   /** Spec: LedgerNode!EntryReleased. */
   private static Step<LedgerState, LedgerEffect> released(LedgerState state, TransitionKey key) {
-    Intent intent = state.entries().get(key);
+    LedgerEntry intent = state.entries().get(key);
     return intent == null || intent.isOpen()
         ? Step.refuse(state, LedgerRefusal.NOT_ENDED)
         : Step.to(state.without(key));
@@ -276,7 +276,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
 
   /** Spec: LedgerNode!DeadlinePassed. */
   private static Step<LedgerState, LedgerEffect> overdue(LedgerState state, TransitionKey key) {
-    Optional<Intent> intent = state.underWay(key);
+    Optional<LedgerEntry> intent = state.underWay(key);
     if (intent.isEmpty()) {
       return Step.refuse(state, LedgerRefusal.NOT_UNDER_WAY);
     }
@@ -295,7 +295,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
       this.state = state;
     }
 
-    void send(Intent intent) {
+    void send(LedgerEntry intent) {
       effects.add(new LedgerEffect.SendOrder(intent));
       effects.add(new LedgerEffect.StartDeadline(intent));
     }
@@ -309,7 +309,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
 
     void write(ImmutableSet<TransitionKey> unsent) {
       LedgerState.Writes old = state.writes();
-      ImmutableList<Intent> entries = state.recordable();
+      ImmutableList<LedgerEntry> entries = state.recordable();
       Claims claims = state.holdings().claims();
       Claims.Difference difference = claims.since(old.claims());
       ClaimSection.Update update =
@@ -336,7 +336,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
       state = state.with(next);
     }
 
-    void end(Intent intent, Ending ending) {
+    void end(LedgerEntry intent, Ending ending) {
       if (!state.writes().unsent().contains(intent.key())) {
         hold(state.holdings().after(intent, ending), intent.call().resource());
       }
@@ -346,11 +346,11 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
             case UNKNOWN -> intent.call().changesRole();
             case NEVER_BEGUN -> false;
           };
-      Intent.Stage stage =
+      LedgerEntry.Stage stage =
           switch (ending) {
-            case SUCCEEDED -> Intent.Stage.DONE;
-            case FAILED, NEVER_BEGUN -> Intent.Stage.FAILED;
-            case UNKNOWN -> Intent.Stage.LOST;
+            case SUCCEEDED -> LedgerEntry.Stage.DONE;
+            case FAILED, NEVER_BEGUN -> LedgerEntry.Stage.FAILED;
+            case UNKNOWN -> LedgerEntry.Stage.LOST;
           };
       state = stays ? state.with(intent.at(stage)) : state.without(intent.key());
       effects.add(new LedgerEffect.CancelDeadline(intent.key()));

@@ -3,14 +3,14 @@ package io.systole.protocol.operations;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.ClaimSection;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.RefusedOrder;
 import io.systole.kernel.NodeName;
 
 /** The commands of the ledger. */
 public sealed interface LedgerEffect {
   /** Make these the entries in the CIB; {@link LedgerEvent.LedgerWritten} follows. */
-  record WriteLedger(ImmutableList<Intent> entries, ClaimSection.Update claims)
+  record WriteLedger(ImmutableList<LedgerEntry> entries, ClaimSection.Update claims)
       implements LedgerEffect {}
 
   /** Log that an order of the plan is refused. */
@@ -20,9 +20,9 @@ public sealed interface LedgerEffect {
   record ReportDoubt() implements LedgerEffect {}
 
   /** Send the order to its performer. */
-  record SendOrder(Intent intent) implements LedgerEffect {}
+  record SendOrder(LedgerEntry intent) implements LedgerEffect {}
 
-  record StartDeadline(Intent intent) implements LedgerEffect {}
+  record StartDeadline(LedgerEntry intent) implements LedgerEffect {}
 
   record CancelDeadline(TransitionKey key) implements LedgerEffect {}
 
@@ -30,5 +30,5 @@ public sealed interface LedgerEffect {
   record AskExecutor(NodeName performer) implements LedgerEffect {}
 
   /** Pass the end of an operation on to the plan. */
-  record ReportEnd(Intent intent, Ending ending) implements LedgerEffect {}
+  record ReportEnd(LedgerEntry intent, Ending ending) implements LedgerEffect {}
 }

@@ -3,7 +3,7 @@ package io.systole.protocol.operations;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Claim;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.Sighting;
 import io.systole.kernel.NodeName;
 import java.util.Optional;
@@ -16,7 +16,7 @@ public sealed interface LedgerEvent {
    * @param recorded the entries in the CIB
    * @param reported the operations that executors have reported as running
    */
-  record LedgerOpened(ImmutableList<Intent> recorded, ImmutableList<Intent> reported)
+  record LedgerOpened(ImmutableList<LedgerEntry> recorded, ImmutableList<LedgerEntry> reported)
       implements LedgerEvent {}
 
   /**

@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.RefusedOrder;
 import io.systole.kernel.NodeName;
 import java.util.Optional;
@@ -28,7 +28,7 @@ import org.pcollections.TreePMap;
  */
 public record LedgerState(
     boolean open,
-    TreePMap<TransitionKey, Intent> entries,
+    TreePMap<TransitionKey, LedgerEntry> entries,
     ImmutableSortedSet<TransitionKey> foreign,
     WaitingOrders waiting,
     Holdings holdings,
@@ -65,7 +65,7 @@ public record LedgerState(
    * @param unsent the entries whose orders wait for that confirmation
    */
   public record Writes(
-      ImmutableList<Intent> last,
+      ImmutableList<LedgerEntry> last,
       Claims claims,
       ImmutableList<RefusedOrder> refused,
       boolean underWay,
@@ -75,7 +75,7 @@ public record LedgerState(
       return new Writes(last, claims, refused, false, ImmutableSet.of());
     }
 
-    Writes having(ImmutableList<Intent> entries, Claims recorded) {
+    Writes having(ImmutableList<LedgerEntry> entries, Claims recorded) {
       return new Writes(entries, recorded, refused, underWay, unsent);
     }
 
@@ -92,13 +92,13 @@ public record LedgerState(
   }
 
   /** The entry of an order that was sent and has not ended. */
-  public Optional<Intent> underWay(TransitionKey key) {
+  public Optional<LedgerEntry> underWay(TransitionKey key) {
     return Optional.ofNullable(entries.get(key))
         .filter(intent -> intent.isOpen() && !writes.unsent.contains(key));
   }
 
   /** The entries of all orders that were sent and have not ended. */
-  public ImmutableList<Intent> underWay() {
+  public ImmutableList<LedgerEntry> underWay() {
     return entries.values().stream()
         .filter(intent -> intent.isOpen() && !writes.unsent.contains(intent.key()))
         .collect(toImmutableList());
@@ -112,12 +112,12 @@ public record LedgerState(
   public boolean mayHold(NodeName node) {
     return hasClaimsOn(node)
         || entries.values().stream()
-            .map(Intent::call)
+            .map(LedgerEntry::call)
             .anyMatch(call -> call.changesRole() && call.node().equals(node));
   }
 
   /** The entries that belong into the CIB. */
-  ImmutableList<Intent> recordable() {
+  ImmutableList<LedgerEntry> recordable() {
     return entries.values().stream()
         .filter(intent -> intent.call().hasEffect())
         .collect(toImmutableList());
@@ -128,7 +128,7 @@ public record LedgerState(
         true, entries, reported, waiting, holdings, refusals, writes, Optional.empty());
   }
 
-  LedgerState with(Intent intent) {
+  LedgerState with(LedgerEntry intent) {
     return changed(entries.plus(intent.key(), intent), writes);
   }
 
@@ -160,7 +160,7 @@ public record LedgerState(
         open, entries, foreign, waiting, holdings, refusals, writes, Optional.of(limits));
   }
 
-  private LedgerState changed(TreePMap<TransitionKey, Intent> next, Writes written) {
+  private LedgerState changed(TreePMap<TransitionKey, LedgerEntry> next, Writes written) {
     return new LedgerState(
         open, next, foreign, waiting, holdings, refusals, written, Optional.empty());
   }

@@ -5,7 +5,7 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.SetMultimap;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import java.util.Collection;
 
@@ -37,9 +37,9 @@ final class Occupancy {
 
   private record NodeLane(NodeName node, Lane lane) {}
 
-  Occupancy(ActionLimits limits, Collection<Intent> entries) {
+  Occupancy(ActionLimits limits, Collection<LedgerEntry> entries) {
     this.limits = limits;
-    for (Intent intent : entries) {
+    for (LedgerEntry intent : entries) {
       if (intent.isOpen()) {
         take(intent.call());
       }
@@ -47,7 +47,7 @@ final class Occupancy {
   }
 
   /** The operations of a lost node take no place that another node could use. */
-  void take(Intent.Call call) {
+  void take(LedgerEntry.Call call) {
     if (call.hasEffect()) {
       busy.put(call.node(), call.resource());
     }
@@ -60,12 +60,12 @@ final class Occupancy {
   }
 
   /** Whether it would only wait in the executor, behind another operation of its resource. */
-  boolean isBusy(Intent.Call call) {
+  boolean isBusy(LedgerEntry.Call call) {
     return call.hasEffect() && busy.containsEntry(call.node(), call.resource());
   }
 
   boolean hasPlaceFor(OrderRequest request) {
-    Intent.Call call = request.intent().call();
+    LedgerEntry.Call call = request.intent().call();
     Lane lane = lane(call);
     return limits.members().contains(call.performer())
         && !(limits.unheard() && call.activates())
@@ -73,7 +73,7 @@ final class Occupancy {
         && (request.urgent() || (fitsNode(call, lane) && fitsBatch(lane) && fitsMigrations(call)));
   }
 
-  private boolean fitsNode(Intent.Call call, Lane lane) {
+  private boolean fitsNode(LedgerEntry.Call call, Lane lane) {
     int places = lane == Lane.WORK ? limits.placesOf(call.node()).count() : MAX_PER_NODE;
     return onNodes.count(new NodeLane(call.node(), lane)) < places;
   }
@@ -84,13 +84,13 @@ final class Occupancy {
         || inCluster.size() - inCluster.count(Lane.UPKEEP) < limits.batch();
   }
 
-  private boolean fitsMigrations(Intent.Call call) {
+  private boolean fitsMigrations(LedgerEntry.Call call) {
     return limits.migrations() < 0
         || !call.migrates()
         || migrating.count(call.node()) < limits.migrations();
   }
 
-  private Lane lane(Intent.Call call) {
+  private Lane lane(LedgerEntry.Call call) {
     if (!call.hasEffect() && !call.isProbe()) {
       return Lane.UPKEEP;
     }

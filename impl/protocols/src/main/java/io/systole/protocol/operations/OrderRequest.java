@@ -1,6 +1,6 @@
 package io.systole.protocol.operations;
 
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 
 /**
  * An operation that the present plan wants now.
@@ -9,4 +9,4 @@ import io.systole.cib.history.Intent;
  * @param urgent whether it waits for no free place
  * @param priority greater is admitted first
  */
-public record OrderRequest(Intent intent, boolean urgent, int priority) {}
+public record OrderRequest(LedgerEntry intent, boolean urgent, int priority) {}

@@ -1,7 +1,7 @@
 package io.systole.protocol.operations;
 
 import com.google.common.collect.ComparisonChain;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import java.util.List;
 import java.util.Optional;
 import org.pcollections.TreePMap;
@@ -29,13 +29,13 @@ public record WaitingOrders(TreePMap<String, TreePSet<Turn>> queues, int arrival
           .result();
     }
 
-    Intent.Call call() {
+    LedgerEntry.Call call() {
       return request.intent().call();
     }
 
     /** Has all that {@link Occupancy#hasPlaceFor} reads. */
     private String queue() {
-      Intent.Call call = call();
+      LedgerEntry.Call call = call();
       return String.join(
           " ",
           call.node().value(),

@@ -2,7 +2,7 @@ package io.systole.protocol.status;
 
 import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.protocol.operations.Ending;
@@ -29,7 +29,7 @@ final class ChangeReader {
         .filter(result -> !result.isPending() && runs.add(result.run()))
         .sorted(Comparator.comparing(SeenResult::isAsExpected))
         .forEachOrdered(result -> effects.add(new StatusEffect.PassResult(result)));
-    for (Intent notification : expected.notifications()) {
+    for (LedgerEntry notification : expected.notifications()) {
       LedgerTakeover.successOf(status.cib(), notification)
           .map(success -> success ? Ending.SUCCEEDED : Ending.FAILED)
           .ifPresent(

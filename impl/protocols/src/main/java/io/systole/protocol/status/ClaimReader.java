@@ -8,7 +8,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.Sighting;
@@ -147,9 +147,9 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /** The claim that an ended entry stands for. A DC of an earlier release kept no claims. */
-  private static Optional<Claim> leftBy(Intent entry) {
-    Intent.Call call = entry.call();
-    boolean lost = entry.stage() == Intent.Stage.LOST;
+  private static Optional<Claim> leftBy(LedgerEntry entry) {
+    LedgerEntry.Call call = entry.call();
+    boolean lost = entry.stage() == LedgerEntry.Stage.LOST;
     if (entry.isOpen()
         || !call.isClaimed()
         || !(call.is(Task.MIGRATE_TO) || (lost && call.activates()))) {

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.NodeName;
@@ -94,9 +94,9 @@ record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
     Optional<Element> known = SeenResult.resource(cib.nodeState(node), write.result().id());
     Optional<String> lock =
         write.order().isPresent()
-            ? write.order().get().operation().attribute(Intent.LOCK)
+            ? write.order().get().operation().attribute(LedgerEntry.LOCK)
             : OrderReader.entryOf(cib, write.key())
-                .map(intent -> intent.details().meta().get(Intent.LOCK));
+                .map(intent -> intent.details().meta().get(LedgerEntry.LOCK));
     Element result = ShutdownLockWriter.written(local(write.result()), lock, known);
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     edits.add(add(node, result));

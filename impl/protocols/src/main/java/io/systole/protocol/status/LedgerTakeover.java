@@ -2,7 +2,7 @@ package io.systole.protocol.status;
 
 import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.StatusHistories;
 import io.systole.cib.options.ClusterOption;
@@ -21,8 +21,8 @@ public final class LedgerTakeover {
   private LedgerTakeover() {}
 
   public static InheritedOperation inherited(
-      Cib cib, NodeIds ids, Set<NodeName> members, Intent intent) {
-    Intent.Call call = intent.call();
+      Cib cib, NodeIds ids, Set<NodeName> members, LedgerEntry intent) {
+    LedgerEntry.Call call = intent.call();
     Optional<Element> history = history(cib, intent);
     // A pending entry of a remote node has no host if the status has lost it. No member reports it.
     boolean hostless = ids.isRemote(cib, call.performer());
@@ -41,7 +41,7 @@ public final class LedgerTakeover {
 
   /** The performers of operations that are down, although this DC has not fenced them. */
   public static List<NodeName> absentPerformers(
-      StatusState status, List<Intent> underWay, Set<NodeName> members) {
+      StatusState status, List<LedgerEntry> underWay, Set<NodeName> members) {
     return underWay.stream()
         .map(intent -> intent.call().performer())
         .filter(node -> !members.contains(node))
@@ -59,7 +59,7 @@ public final class LedgerTakeover {
   }
 
   /** Whether an operation has succeeded, if the CIB has its end. */
-  static Optional<Boolean> successOf(Cib cib, Intent intent) {
+  static Optional<Boolean> successOf(Cib cib, LedgerEntry intent) {
     return history(cib, intent)
         .flatMap(history -> StatusHistories.successOf(intent.key(), history));
   }
@@ -73,7 +73,7 @@ public final class LedgerTakeover {
         .isPresent();
   }
 
-  private static Optional<Element> history(Cib cib, Intent intent) {
+  private static Optional<Element> history(Cib cib, LedgerEntry intent) {
     return SeenResult.resource(cib.nodeState(intent.call().node()), intent.call().resource());
   }
 }

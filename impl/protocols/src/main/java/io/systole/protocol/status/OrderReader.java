@@ -5,7 +5,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.RunningOperations;
@@ -55,8 +55,8 @@ public record OrderReader(StatusState status, NodeName self) {
   }
 
   /** The order for an entry that the ledger has recorded, from the action of the running plan. */
-  public Order order(Epoch epoch, Intent intent, GraphAction action) {
-    Intent.Call call = intent.call();
+  public Order order(Epoch epoch, LedgerEntry intent, GraphAction action) {
+    LedgerEntry.Call call = intent.call();
     boolean counted =
         !call.isProbe() || status.capacity().limits().placesOf(call.node()).withProbes();
     Element operation =
@@ -116,7 +116,7 @@ public record OrderReader(StatusState status, NodeName self) {
         keys(
             RunningOperations.reported(status.cib().root()).stream()
                 .filter(intent -> intent.call().performer().equals(self))
-                .map(Intent::key)
+                .map(LedgerEntry::key)
                 .filter(key -> !known.contains(key))));
   }
 
@@ -133,7 +133,7 @@ public record OrderReader(StatusState status, NodeName self) {
   }
 
   /** The ledger's entry of an order in the CIB. It outlasts the round, and this controller. */
-  static Optional<Intent> entryOf(Cib cib, TransitionKey key) {
+  static Optional<LedgerEntry> entryOf(Cib cib, TransitionKey key) {
     return LedgerSection.read(cib.status()).stream()
         .filter(intent -> intent.key().equals(key))
         .findFirst();

@@ -117,7 +117,7 @@ public record PlanReader(
   private PlanTask operation(GraphAction action) {
     OrderRequest request =
         new OrderRequest(
-            Intents.of(key(action.id(), action.targetRc()), action),
+            LedgerEntries.of(key(action.id(), action.targetRc()), action),
             action.element().has(LedgerMarks.URGENT),
             Values.integer(action.element().attribute(LedgerMarks.PRIORITY, ""), 0));
     return new PlanTask.Operate(request, RemoteFencing.unfencedPeer(status.cib(), action));

@@ -4,7 +4,7 @@ import com.google.common.collect.Lists;
 import io.systole.cib.Cib;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
 import io.systole.xml.Element;
 import java.util.Collection;
@@ -17,7 +17,7 @@ import java.util.List;
  *     {@code fence} act
  */
 public record SchedulerInput(
-    Collection<Intent> entries, List<Claim> claims, boolean quorate, boolean quorumLost) {
+    Collection<LedgerEntry> entries, List<Claim> claims, boolean quorate, boolean quorumLost) {
 
   /** The CIB for the scheduler. */
   public Element writtenTo(Cib cib, NodeIds ids) {

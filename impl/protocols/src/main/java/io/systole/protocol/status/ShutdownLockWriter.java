@@ -2,7 +2,7 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.Task;
 import io.systole.protocol.executor.LocalClaim;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 final class ShutdownLockWriter {
 
-  private static final String LOCK = Intent.LOCK;
+  private static final String LOCK = LedgerEntry.LOCK;
   private static final String NONE = "0";
 
   private ShutdownLockWriter() {}

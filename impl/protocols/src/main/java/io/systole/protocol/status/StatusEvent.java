@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.history.ClaimSection;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -54,7 +54,7 @@ public sealed interface StatusEvent {
   record Expected(
       ImmutableSortedSet<NodeName> fenced,
       ImmutableList<String> stopping,
-      ImmutableList<Intent> notifications) {}
+      ImmutableList<LedgerEntry> notifications) {}
 
   record ReplicaChanged(boolean synchronised) implements StatusEvent {}
 
@@ -123,7 +123,7 @@ public sealed interface StatusEvent {
 
   record HistoryChanged(OrdersEffect.Write change, NodeIds ids) implements StatusEvent {}
 
-  record LedgerChanged(ImmutableList<Intent> entries, ClaimSection.Update claims, Epoch epoch)
+  record LedgerChanged(ImmutableList<LedgerEntry> entries, ClaimSection.Update claims, Epoch epoch)
       implements StatusEvent {}
 
   /** The ledger of a new round with these members is about to be opened. */

@@ -21,7 +21,7 @@ import io.systole.cib.graph.GraphReader;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
@@ -86,7 +86,7 @@ class RoutesTest {
   private final Samples samples;
 
   RoutesTest() throws GraphException {
-    Intent intent = state.ledger().underWay().getFirst();
+    LedgerEntry intent = state.ledger().underWay().getFirst();
     Order order = state.orders().outstanding().values().iterator().next();
     Element web = Element.of("primitive", "id", "web");
     Element plan =
@@ -113,7 +113,7 @@ class RoutesTest {
     given.put(CibEdit.class, List.of(new CibEdit.Bump()));
     given.put(Element.class, List.of(order.operation()));
     given.put(TransitionKey.class, List.of(intent.key()));
-    given.put(Intent.class, List.of(intent));
+    given.put(LedgerEntry.class, List.of(intent));
     given.put(Order.class, List.of(order));
     given.put(HeldCib.class, List.of(state.join().held().orElseThrow()));
     given.put(Votes.class, List.of(Votes.NONE));
@@ -274,13 +274,13 @@ class RoutesTest {
 
   @Test
   void routesOfADcInTrouble() throws IOException {
-    Intent intent = state.ledger().underWay().getFirst();
-    Intent.Call call = intent.call();
-    Intent absent =
-        new Intent(
+    LedgerEntry intent = state.ledger().underWay().getFirst();
+    LedgerEntry.Call call = intent.call();
+    LedgerEntry absent =
+        new LedgerEntry(
             new TransitionKey(2, 1, 0, "earlier"),
-            new Intent.Call("web", call.agent(), "start", 0, node(4), node(4)),
-            Intent.Stage.OPEN,
+            new LedgerEntry.Call("web", call.agent(), "start", 0, node(4), node(4)),
+            LedgerEntry.Stage.OPEN,
             false,
             intent.details());
     TermDecision none = TermDecision.none(new Obstacle("", "", Obstacle.Awaits.FENCING));

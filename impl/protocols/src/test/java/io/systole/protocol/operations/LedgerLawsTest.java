@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import java.util.Optional;
@@ -45,8 +45,8 @@ class LedgerLawsTest {
     private final Set<TransitionKey> wanted = new TreeSet<>();
     private final Set<TransitionKey> deadlines = new TreeSet<>();
     private LedgerState state = LedgerState.CLOSED;
-    private ImmutableList<Intent> cib = ImmutableList.of();
-    private Optional<ImmutableList<Intent>> write = Optional.empty();
+    private ImmutableList<LedgerEntry> cib = ImmutableList.of();
+    private Optional<ImmutableList<LedgerEntry>> write = Optional.empty();
     private int requests;
 
     Run(Random random) {
@@ -93,13 +93,14 @@ class LedgerLawsTest {
       }
       step.effects().forEach(this::carryOut);
       assertEquals(ImmutableList.of(), LedgerInvariants.ALL.broken(state));
-      assertEquals(ImmutableList.copyOf(deadlines), Lists.transform(state.underWay(), Intent::key));
-      for (Intent intent : before.underWay()) {
+      assertEquals(
+          ImmutableList.copyOf(deadlines), Lists.transform(state.underWay(), LedgerEntry::key));
+      for (LedgerEntry intent : before.underWay()) {
         assertEquals(ends(event, intent), state.underWay(intent.key()).isEmpty(), event::toString);
       }
     }
 
-    private static boolean ends(LedgerEvent event, Intent intent) {
+    private static boolean ends(LedgerEvent event, LedgerEntry intent) {
       return switch (event) {
         case LedgerEvent.OperationEnded ended -> ended.key().equals(intent.key());
         case LedgerEvent.NodeFenced(NodeName node) ->
@@ -114,11 +115,11 @@ class LedgerLawsTest {
           assertEquals(Optional.empty(), write);
           write = Optional.of(next.entries());
         }
-        case LedgerEffect.SendOrder(Intent intent) -> {
+        case LedgerEffect.SendOrder(LedgerEntry intent) -> {
           assertTrue(wanted.remove(intent.key()), "it was withdrawn, or sent before");
           assertEquals(intent.call().hasEffect(), cib.contains(intent));
         }
-        case LedgerEffect.StartDeadline(Intent intent) -> deadlines.add(intent.key());
+        case LedgerEffect.StartDeadline(LedgerEntry intent) -> deadlines.add(intent.key());
         case LedgerEffect.CancelDeadline(TransitionKey key) -> deadlines.remove(key);
         case LedgerEffect.AskExecutor _,
             LedgerEffect.ReportEnd _,
@@ -135,7 +136,7 @@ class LedgerLawsTest {
       Guard guard = new Guard(before.holdings(), before.entries().values());
       Set<TransitionKey> expected = new TreeSet<>(before.entries().keySet());
       for (WaitingOrders.Turn turn : turns) {
-        Intent order = turn.request().intent();
+        LedgerEntry order = turn.request().intent();
         if (occupancy.hasPlaceFor(turn.request())
             && !occupancy.isBusy(turn.call())
             && !guard.overlaps(order)
@@ -149,13 +150,13 @@ class LedgerLawsTest {
     }
 
     private OrderRequest drawRequest() {
-      Intent.Call call =
+      LedgerEntry.Call call =
           call(
               oneOf("a", "b", "c", "connection", "device"),
               oneOf("start", "stop", "migrate_to", "notify", "probe", "monitor", "cancel"),
               oneOf(N1, N1, N2, REMOTE, ABSENT));
       requests++;
-      Intent entry = withKept(intent(requests, call), random.nextBoolean());
+      LedgerEntry entry = withKept(intent(requests, call), random.nextBoolean());
       return new OrderRequest(entry, random.nextInt(6) == 0, random.nextInt(3));
     }
 

@@ -17,7 +17,7 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.Sighting;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each condition of the ledger's guards and rules, alone. */
 class LedgerTest {
-  private static final Intent START = intent(1, call("a", "start", N1));
-  private static final Intent OTHER = intent(2, call("b", "start", N1));
+  private static final LedgerEntry START = intent(1, call("a", "start", N1));
+  private static final LedgerEntry OTHER = intent(2, call("b", "start", N1));
   private static final LedgerEvent DISPATCH = new LedgerEvent.DispatchDue(limits(1, 0, -1), 0);
   private static final LedgerEvent WIDER = new LedgerEvent.DispatchDue(limits(9, 0, -1), 0);
   private static final LedgerEvent WRITTEN = new LedgerEvent.LedgerWritten();
@@ -57,7 +57,7 @@ class LedgerTest {
 
   @Test
   void aReportAddsOnlyWhatTheCibLacks() {
-    Intent done = withKept(START, true).at(Intent.Stage.DONE);
+    LedgerEntry done = withKept(START, true).at(LedgerEntry.Stage.DONE);
     assertEffects(
         new LedgerEvent.LedgerOpened(ImmutableList.of(done), ImmutableList.of(START, OTHER)),
         new LedgerEffect.StartDeadline(OTHER));
@@ -67,7 +67,7 @@ class LedgerTest {
   @ParameterizedTest
   @CsvSource({"stop, , STARTED", "migrate_to, LEFT, LEFT"})
   void aReportedOperationEndsNoClaim(String operation, Claim.Role shown, Claim.Role left) {
-    Intent reported = intent(1, call("a", operation, N1));
+    LedgerEntry reported = intent(1, call("a", operation, N1));
     take(
         new LedgerEvent.LedgerOpened(ImmutableList.of(), ImmutableList.of(reported)),
         seen(Optional.of(Claim.Role.STARTED), Optional.empty()),
@@ -86,7 +86,7 @@ class LedgerTest {
   @ParameterizedTest
   @CsvSource({"probe", "monitor", "cancel", "delete"})
   void anOrderWithoutAnEffectIsNotWritten(String operation) {
-    Intent order = intent(1, call("a", operation, N1));
+    LedgerEntry order = intent(1, call("a", operation, N1));
     take(opened(), requested(order));
     assertSends(DISPATCH, order);
   }
@@ -109,7 +109,7 @@ class LedgerTest {
 
   @Test
   void anEndFreesItsPlace() {
-    Intent stop = intent(1, call("a", "stop", N1));
+    LedgerEntry stop = intent(1, call("a", "stop", N1));
     take(opened(stop), requested(OTHER), DISPATCH, ended(Ending.SUCCEEDED));
     assertEffects(DISPATCH, write(OTHER));
   }
@@ -163,7 +163,7 @@ class LedgerTest {
   })
   void anEndedEntryStaysIfMoreMustFollow(
       String operation, boolean kept, Ending ending, String stage) {
-    Intent entry = withKept(intent(1, call("a", operation, N1)), kept);
+    LedgerEntry entry = withKept(intent(1, call("a", operation, N1)), kept);
     take(opened(entry));
     assertEnds(ended(ending), entry, ending);
     assertEquals(stage, firstStage());
@@ -181,7 +181,7 @@ class LedgerTest {
 
   @Test
   void aDeadlineAsksThePerformerAndEndsNothing() {
-    Intent entry = intent(1, call("a", "start", REMOTE));
+    LedgerEntry entry = intent(1, call("a", "start", REMOTE));
     take(opened(entry));
     assertEffects(
         new LedgerEvent.DeadlinePassed(key(1)),
@@ -200,7 +200,7 @@ class LedgerTest {
     "migrate_to, remote, remote, UNKNOWN"
   })
   void aFencingEndsOpenEntries(String operation, String node, String target, Ending ending) {
-    Intent entry = intent(1, call("a", operation, new NodeName(node)));
+    LedgerEntry entry = intent(1, call("a", operation, new NodeName(node)));
     take(opened(entry));
     assertEffects(new LedgerEvent.NodeFenced(N2));
     assertEnds(new LedgerEvent.NodeFenced(new NodeName(target)), entry, ending);
@@ -214,7 +214,7 @@ class LedgerTest {
     "start, DONE, remote, DONE"
   })
   void aFencingEndsTheDoubtAboutItsNode(
-      String operation, Intent.Stage before, String target, String after) {
+      String operation, LedgerEntry.Stage before, String target, String after) {
     take(opened(intent(1, call("a", operation, REMOTE)).at(before)));
     assertEffects(new LedgerEvent.NodeFenced(new NodeName(target)));
     assertEquals(after, firstStage());
@@ -229,7 +229,7 @@ class LedgerTest {
 
   @Test
   void onlyAnEndedEntryIsReleased() {
-    take(opened(START, OTHER.at(Intent.Stage.LOST)));
+    take(opened(START, OTHER.at(LedgerEntry.Stage.LOST)));
     assertRefuses(LedgerRefusal.NOT_ENDED, new LedgerEvent.EntryReleased(key(1)));
     assertRefuses(LedgerRefusal.NOT_ENDED, new LedgerEvent.EntryReleased(key(3)));
     take(new LedgerEvent.EntryReleased(key(2)));
@@ -267,11 +267,11 @@ class LedgerTest {
                 ImmutableSet.of(key(2)))));
   }
 
-  private static LedgerEvent opened(Intent... recorded) {
+  private static LedgerEvent opened(LedgerEntry... recorded) {
     return new LedgerEvent.LedgerOpened(ImmutableList.copyOf(recorded), ImmutableList.of());
   }
 
-  private static LedgerEvent requested(Intent intent) {
+  private static LedgerEvent requested(LedgerEntry intent) {
     return new LedgerEvent.OrderRequested(new OrderRequest(intent, false, 0));
   }
 
@@ -283,14 +283,14 @@ class LedgerTest {
     return new LedgerEvent.OperationEnded(key(1), ending);
   }
 
-  private static LedgerEffect write(Intent... entries) {
+  private static LedgerEffect write(LedgerEntry... entries) {
     return new LedgerEffect.WriteLedger(
         ImmutableList.copyOf(entries),
         new ClaimSection.Update(ImmutableList.of(), ImmutableList.of(), ImmutableList.of(), 0));
   }
 
   private String firstStage() {
-    Intent entry = state.entries().get(key(1));
+    LedgerEntry entry = state.entries().get(key(1));
     return entry == null ? "none" : entry.stage().name();
   }
 
@@ -307,11 +307,11 @@ class LedgerTest {
     take(event);
   }
 
-  private void assertSends(LedgerEvent event, Intent order) {
+  private void assertSends(LedgerEvent event, LedgerEntry order) {
     assertEffects(event, new LedgerEffect.SendOrder(order), new LedgerEffect.StartDeadline(order));
   }
 
-  private void assertEnds(LedgerEvent event, Intent entry, Ending ending) {
+  private void assertEnds(LedgerEvent event, LedgerEntry entry, Ending ending) {
     assertEffects(
         event,
         new LedgerEffect.CancelDeadline(entry.key()),

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -107,7 +107,7 @@ class OccupancyTest {
 
   @ParameterizedTest
   @CsvSource({"DONE", "FAILED", "LOST"})
-  void anEndedEntryTakesNothing(Intent.Stage stage) {
+  void anEndedEntryTakesNothing(LedgerEntry.Stage stage) {
     Occupancy occupancy = new Occupancy(ONE_PLACE, ImmutableList.of(parse("a start n1").at(stage)));
     assertTrue(occupancy.hasPlaceFor(plain("a stop n1")));
     assertFalse(occupancy.isBusy(call("a", "stop", N1)));
@@ -147,7 +147,7 @@ class OccupancyTest {
     return new OrderRequest(parse(text), true, 0);
   }
 
-  private static Intent parse(String text) {
+  private static LedgerEntry parse(String text) {
     String[] words = text.split(" ", -1);
     return intent(1, call(words[0], words[1], new NodeName(words[2])));
   }

@@ -3,7 +3,7 @@ package io.systole.protocol.operations;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
@@ -23,14 +23,14 @@ final class SampleOrders {
    * The resources "connection" and "device" have the agents that their names suggest. The operation
    * "probe" is a single monitor; "monitor" and "cancel" have an interval.
    */
-  static Intent.Call call(String resource, String operation, NodeName node) {
+  static LedgerEntry.Call call(String resource, String operation, NodeName node) {
     AgentName agent =
         switch (resource) {
           case "connection" -> AgentName.ocf("pacemaker", "remote");
           case "device" -> new AgentName("stonith", "", "fence_dummy");
           default -> AgentName.ocf("heartbeat", "Dummy");
         };
-    return new Intent.Call(
+    return new LedgerEntry.Call(
         resource,
         agent,
         operation.equals("probe") ? "monitor" : operation,
@@ -43,13 +43,14 @@ final class SampleOrders {
     return new TransitionKey(number, 1, 0, "dc");
   }
 
-  static Intent intent(int number, Intent.Call call) {
-    Intent.Details details = new Intent.Details("", 0, Duration.ZERO, ImmutableSortedMap.of());
-    return new Intent(key(number), call, Intent.Stage.OPEN, false, details);
+  static LedgerEntry intent(int number, LedgerEntry.Call call) {
+    LedgerEntry.Details details =
+        new LedgerEntry.Details("", 0, Duration.ZERO, ImmutableSortedMap.of());
+    return new LedgerEntry(key(number), call, LedgerEntry.Stage.OPEN, false, details);
   }
 
-  static Intent withKept(Intent intent, boolean kept) {
-    return new Intent(intent.key(), intent.call(), intent.stage(), kept, intent.details());
+  static LedgerEntry withKept(LedgerEntry intent, boolean kept) {
+    return new LedgerEntry(intent.key(), intent.call(), intent.stage(), kept, intent.details());
   }
 
   static ActionLimits limits(int places, int batch, int migrations) {

@@ -3,7 +3,7 @@ package io.systole.scheduler.graph;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.LedgerStep;
@@ -18,10 +18,10 @@ final class LedgerWriter {
 
   static Element write(Action action, LedgerStep step) {
     return switch (step) {
-      case LedgerStep.Begun(Intent entry) ->
+      case LedgerStep.Begun(LedgerEntry entry) ->
           event(action, entry.call().node()).with(LedgerMarks.INTENT, entry.key().toString());
       case LedgerStep.Replan(NodeName node) -> event(action, node);
-      case LedgerStep.Release(List<Intent> entries, List<Action> orderings) ->
+      case LedgerStep.Release(List<LedgerEntry> entries, List<Action> orderings) ->
           element("pseudo_event", action)
               .withChildren(
                   Stream.concat(

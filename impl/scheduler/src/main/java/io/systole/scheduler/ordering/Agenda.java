@@ -9,7 +9,7 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Duty;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.values.Score;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
@@ -134,7 +134,7 @@ final class Agenda {
   }
 
   /** The planned fencing that will end an entry. */
-  Optional<Action> fencingOf(Intent intent) {
+  Optional<Action> fencingOf(LedgerEntry intent) {
     return Stream.of(intent.call().performer(), intent.call().node())
         .flatMap(name -> Stream.ofNullable(cluster.node(name.value())))
         .flatMap(this::on)

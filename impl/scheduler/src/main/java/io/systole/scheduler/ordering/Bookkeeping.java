@@ -3,7 +3,7 @@ package io.systole.scheduler.ordering;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Duty;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.actions.Action;
 import java.util.List;
@@ -24,8 +24,8 @@ final class Bookkeeping {
   }
 
   /** The action that completes when an open entry of the ledger ends. */
-  Action begun(Intent intent) {
-    Intent.Call call = intent.call();
+  Action begun(LedgerEntry intent) {
+    LedgerEntry.Call call = intent.call();
     return begun.computeIfAbsent(
         intent.key(),
         _ ->
@@ -36,12 +36,12 @@ final class Bookkeeping {
   }
 
   /** Makes the ledger keep these entries, and the entries of these actions, beyond this plan. */
-  void keep(List<Intent> entries, List<Action> actions) {
+  void keep(List<LedgerEntry> entries, List<Action> actions) {
     entries.forEach(intent -> kept.add(intent.key()));
     actions.stream().filter(agenda::isOrder).forEach(one -> agenda.mark(one, LedgerMarks.KEPT));
   }
 
-  boolean isKept(Intent intent) {
+  boolean isKept(LedgerEntry intent) {
     return kept.contains(intent.key());
   }
 
@@ -49,7 +49,7 @@ final class Bookkeeping {
    * Adds a step after the actions, at which the ledger drops their entries and the given entries.
    * The caller makes the step wait for the entries that are open.
    */
-  Action release(String subject, List<Intent> entries, List<Action> actions) {
+  Action release(String subject, List<LedgerEntry> entries, List<Action> actions) {
     keep(entries, actions);
     LedgerStep step =
         new LedgerStep.Release(entries, actions.stream().filter(agenda::isOrder).toList());

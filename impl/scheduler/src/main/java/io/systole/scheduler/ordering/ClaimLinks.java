@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.systole.cib.history.Claim;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
@@ -93,7 +93,7 @@ final class ClaimLinks {
 
   /** A start does not end the promoted role, so the next plan has to probe that instance. */
   private void awaitNeedlessStart(Claim claim) {
-    for (Intent start : agenda.underWay.entriesOf(claim.resource())) {
+    for (LedgerEntry start : agenda.underWay.entriesOf(claim.resource())) {
       if (claim.role() == Claim.Role.PROMOTED
           && start.call().is(Task.START)
           && Claim.spelling(start.call().node()).equals(claim.node())

@@ -7,7 +7,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.cib.history.Duty;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
@@ -234,7 +234,7 @@ final class CloneNotifications {
   }
 
   /** The ledger keeps the entries of the plan's round until its end. */
-  private void keep(List<Intent> begun, List<Action> orders, Optional<Action> end) {
+  private void keep(List<LedgerEntry> begun, List<Action> orders, Optional<Action> end) {
     if (end.isEmpty() || orders.isEmpty()) {
       agenda.ledger.keep(begun, notifications(orders, "pre").toList());
     } else {
@@ -297,8 +297,8 @@ final class CloneNotifications {
    * stopped. An unmanaged or stopping instance is notified only if the round has already called it.
    */
   private List<Action> owed(NotificationRound round, Map<Place, String> reached) {
-    Set<Intent> sent = round.notifications("post").collect(toImmutableSet());
-    List<Intent> before = round.entries().stream().filter(one -> !sent.contains(one)).toList();
+    Set<LedgerEntry> sent = round.notifications("post").collect(toImmutableSet());
+    List<LedgerEntry> before = round.entries().stream().filter(one -> !sent.contains(one)).toList();
     Set<Place> notified = sent.stream().map(Place::of).collect(toImmutableSet());
     Set<Place> spared =
         round.task() == Task.STOP ? Sets.union(notified, reached.keySet()) : notified;
@@ -343,7 +343,7 @@ final class CloneNotifications {
         || !agenda.ordered.isPlanned(instance, Task.STOP);
   }
 
-  private void awaitAll(List<Intent> begun, Action then) {
-    agenda.order(begun.stream().filter(Intent::isOpen).map(agenda.ledger::begun), then);
+  private void awaitAll(List<LedgerEntry> begun, Action then) {
+    agenda.order(begun.stream().filter(LedgerEntry::isOpen).map(agenda.ledger::begun), then);
   }
 }

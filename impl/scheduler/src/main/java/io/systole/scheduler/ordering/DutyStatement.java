@@ -11,7 +11,7 @@ import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.Streams;
 import io.systole.cib.history.Duty;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
@@ -96,7 +96,7 @@ final class DutyStatement {
       agenda.order(storing, afterStoring.stream());
       last.add(storing);
     }
-    List<Intent> running =
+    List<LedgerEntry> running =
         agenda.underWay.entries().stream()
             .filter(one -> one.call().hasEffect() && agenda.underWay.runs(one))
             .toList();
@@ -106,7 +106,7 @@ final class DutyStatement {
                 steps.values().stream(),
                 inherited.open().stream(),
                 running.stream()
-                    .map(Intent::call)
+                    .map(LedgerEntry::call)
                     .map(one -> new Duty(one.resource(), one.node(), Duty.Kind.REVIEW, "", "")))
             .findFirst();
     if (any.isPresent() && !Duties.isReview(agenda.cluster)) {
@@ -149,7 +149,7 @@ final class DutyStatement {
                     .of(primary.resource(), node)
                     .filter(
                         one -> one.is(Task.MONITOR) && one.interval() == 0 && agenda.isOrder(one)),
-                begun(primary, Intent.Call::isProbe))
+                begun(primary, LedgerEntry.Call::isProbe))
             .toList();
     if (!probes.isEmpty()) {
       Action verdict = agenda.ledger.replan(primary.node(), primary.id() + "_probed_0", probes);
@@ -157,7 +157,7 @@ final class DutyStatement {
     }
   }
 
-  private Stream<Action> begun(Duty primary, Predicate<Intent.Call> kind) {
+  private Stream<Action> begun(Duty primary, Predicate<LedgerEntry.Call> kind) {
     return agenda.underWay.entries().stream()
         .filter(one -> agenda.underWay.runs(one) && kind.test(one.call()))
         .filter(one -> one.call().resource().equals(primary.resource()))

@@ -4,7 +4,7 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.util.Objects.requireNonNull;
 
 import io.systole.cib.NodeState;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.StatusHistories;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
@@ -27,9 +27,12 @@ record ForgottenMigrations(Agenda agenda) {
    * @param unheard the remote nodes that may hold anything
    */
   void order(UnheardNodes unheard) {
-    List<Intent> early = agenda.underWay.earlyProbes();
+    List<LedgerEntry> early = agenda.underWay.earlyProbes();
     agenda.ledger.keep(early, List.of());
-    early.stream().filter(Intent::isOpen).map(agenda.ledger::begun).forEach(agenda::replanAfter);
+    early.stream()
+        .filter(LedgerEntry::isOpen)
+        .map(agenda.ledger::begun)
+        .forEach(agenda::replanAfter);
     List<Resource> movable =
         agenda.cluster.resources().stream().filter(this::mayBeMigrating).toList();
     if (movable.isEmpty()) {

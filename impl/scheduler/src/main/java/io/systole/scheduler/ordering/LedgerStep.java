@@ -1,7 +1,7 @@
 package io.systole.scheduler.ordering;
 
 import io.systole.cib.history.Duty;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.actions.Action;
 import java.util.List;
@@ -10,13 +10,13 @@ import java.util.List;
 public sealed interface LedgerStep {
 
   /** An operation that has begun. The action ends when its entry does. */
-  record Begun(Intent entry) implements LedgerStep {}
+  record Begun(LedgerEntry entry) implements LedgerStep {}
 
   /** The DC plans anew. */
   record Replan(NodeName node) implements LedgerStep {}
 
   /** The ledger drops the given entries, and the entries of the given actions. */
-  record Release(List<Intent> entries, List<Action> orderings) implements LedgerStep {}
+  record Release(List<LedgerEntry> entries, List<Action> orderings) implements LedgerStep {}
 
   /** The DC stores or removes these duties, depending on the action's operation. */
   record OfDuties(List<Duty> duties) implements LedgerStep {}

@@ -9,7 +9,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Claim;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
@@ -86,8 +86,8 @@ final class LiveRules {
     duties.add();
   }
 
-  private void adopt(Intent intent) {
-    Intent.Call call = intent.call();
+  private void adopt(LedgerEntry intent) {
+    LedgerEntry.Call call = intent.call();
     Node node = agenda.subjects.node(call.node());
     Optional<Resource> resource = agenda.subjects.on(call.resource(), node);
     Action end = ledger.begun(intent);
@@ -124,13 +124,13 @@ final class LiveRules {
   }
 
   /** After a refresh, only the result of a demotion shows the parameters in use. */
-  private boolean hidesParameters(Intent.Call call) {
+  private boolean hidesParameters(LedgerEntry.Call call) {
     Subjects present = underWay.subjects();
     return call.is(Task.DEMOTE)
         && present.last(call.resource(), present.node(call.node())).isEmpty();
   }
 
-  private boolean hasSameParameters(Intent intent) {
+  private boolean hasSameParameters(LedgerEntry intent) {
     return underWay.changeSince(intent) == Digests.Change.SAME;
   }
 
@@ -138,8 +138,8 @@ final class LiveRules {
    * The plan assumes no result of a running probe or monitor, and so repeats it. Makes the planned
    * action wait for the running call instead. Returns whether both expect the same result.
    */
-  private boolean takeOver(Intent intent, Node node, Action end) {
-    Intent.Call call = intent.call();
+  private boolean takeOver(LedgerEntry intent, Node node, Action end) {
+    LedgerEntry.Call call = intent.call();
     List<Action> planned = agenda.of(call.resource(), node).toList();
     if (!call.recurs()) {
       agenda.order(end, planned.stream());
@@ -169,7 +169,7 @@ final class LiveRules {
    */
   private void resolve(PossiblyActive candidate) {
     String name = candidate.call().resource();
-    List<Intent> open = candidate.entries().stream().filter(Intent::isOpen).toList();
+    List<LedgerEntry> open = candidate.entries().stream().filter(LedgerEntry::isOpen).toList();
     List<Action> stops = new ArrayList<>();
     boolean ends = open.stream().allMatch(this::ends);
     for (Node node : Lists.transform(candidate.openNodes(underWay), agenda.subjects::node)) {
@@ -193,11 +193,11 @@ final class LiveRules {
   }
 
   /** Whether an open entry ends during this plan. */
-  private boolean ends(Intent intent) {
+  private boolean ends(LedgerEntry intent) {
     return underWay.runs(intent) || agenda.fencingOf(intent).isPresent();
   }
 
-  private Action endOf(Intent intent) {
+  private Action endOf(LedgerEntry intent) {
     return agenda
         .fencingOf(intent)
         .filter(_ -> !underWay.runs(intent))
@@ -262,7 +262,7 @@ final class LiveRules {
 
   /** Releases the remaining entries of the ledger, for which no action has to wait. */
   private void releaseTheRest() {
-    for (Intent intent : underWay.entries()) {
+    for (LedgerEntry intent : underWay.entries()) {
       if (!ledger.isKept(intent) && (!intent.isOpen() || (intent.kept() && ends(intent)))) {
         Action release = ledger.release(intent.call().resource(), List.of(intent), List.of());
         if (intent.isOpen()) {

@@ -3,7 +3,7 @@ package io.systole.scheduler.ordering;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableMap;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Digests;
@@ -141,13 +141,13 @@ final class MigrationRests {
     }
 
     /** The result was lost with the host of a remote source, so the stop is repeated. */
-    private static boolean isLostStop(Intent entry) {
-      return entry.call().is(Task.STOP) && entry.stage() == Intent.Stage.LOST;
+    private static boolean isLostStop(LedgerEntry entry) {
+      return entry.call().is(Task.STOP) && entry.stage() == LedgerEntry.Stage.LOST;
     }
 
     /** The running or newly owed action of a task; empty if it has ended or may not begin now. */
     private Optional<Action> next(Task task, Node node) {
-      Optional<Intent> entry = migration.entry(task).filter(one -> !isLostStop(one));
+      Optional<LedgerEntry> entry = migration.entry(task).filter(one -> !isLostStop(one));
       if (entry.isPresent()) {
         Optional<Action> running = entry.filter(underWay::runs).map(agenda.ledger::begun);
         running.ifPresent(chain::add);

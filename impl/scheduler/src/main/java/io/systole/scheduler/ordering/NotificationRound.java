@@ -6,7 +6,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Resource;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param owner the clone
  * @param entries the entries that have ended or will end with a result
  */
-record NotificationRound(Resource owner, Task task, List<Intent> entries) {
+record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
   /** The tasks with notifications, in the order in which a plan runs them. */
   static final ImmutableList<Task> TASKS =
       ImmutableList.of(Task.DEMOTE, Task.STOP, Task.START, Task.PROMOTE);
@@ -35,7 +35,7 @@ record NotificationRound(Resource owner, Task task, List<Intent> entries) {
 
   /** An instance on a node. The numbers of anonymous instances differ from plan to plan. */
   record Place(String name, String node) {
-    static Place of(Intent intent) {
+    static Place of(LedgerEntry intent) {
       return new Place(intent.call().resource(), intent.call().node().value());
     }
 
@@ -45,14 +45,14 @@ record NotificationRound(Resource owner, Task task, List<Intent> entries) {
     }
   }
 
-  static Task taskOf(Intent intent) {
+  static Task taskOf(LedgerEntry intent) {
     return intent.call().is(Task.NOTIFY)
         ? Task.of(intent.meta("notify_operation"))
         : intent.call().task();
   }
 
   /** The notifications of the type {@code pre} or {@code post}. */
-  Stream<Intent> notifications(String type) {
+  Stream<LedgerEntry> notifications(String type) {
     return entries.stream()
         .filter(one -> one.call().is(Task.NOTIFY) && one.meta("notify_type").equals(type));
   }
@@ -65,7 +65,7 @@ record NotificationRound(Resource owner, Task task, List<Intent> entries) {
   /** Whether a plan may add further operations: nothing has failed, and the end is not reported. */
   boolean isOpen() {
     return notifications("post").findAny().isEmpty()
-        && entries.stream().noneMatch(one -> one.stage() == Intent.Stage.FAILED);
+        && entries.stream().noneMatch(one -> one.stage() == LedgerEntry.Stage.FAILED);
   }
 
   /** The instances that were active when the round began, and whose nodes were fenced since. */
@@ -93,7 +93,7 @@ record NotificationRound(Resource owner, Task task, List<Intent> entries) {
 
   private boolean hasFailed(Place place) {
     return entries.stream()
-        .anyMatch(one -> one.stage() == Intent.Stage.FAILED && Place.of(one).equals(place));
+        .anyMatch(one -> one.stage() == LedgerEntry.Stage.FAILED && Place.of(one).equals(place));
   }
 
   /** The instances that any entry has in the named notification list, with their ids. */
@@ -125,7 +125,7 @@ record NotificationRound(Resource owner, Task task, List<Intent> entries) {
     if (task == Task.STOP || task == Task.DEMOTE) {
       reached.putAll(Maps.filterKeys(announced, gone::test));
     }
-    for (Intent operation : entries) {
+    for (LedgerEntry operation : entries) {
       if (operation.call().is(task)) {
         Place place = Place.of(operation);
         reached.put(place, announced.getOrDefault(place, place.name));

@@ -1,7 +1,7 @@
 package io.systole.scheduler.ordering;
 
 import com.google.common.base.Suppliers;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Ordering;
@@ -112,7 +112,8 @@ record OwedRestarts(Agenda agenda) {
   }
 
   private @Nullable Node nodeOf(Action action) {
-    return agenda.ordered.ledgerStep(action).orElse(null) instanceof LedgerStep.Begun(Intent entry)
+    return agenda.ordered.ledgerStep(action).orElse(null)
+            instanceof LedgerStep.Begun(LedgerEntry entry)
         ? agenda.cluster.node(entry.call().node().value())
         : action.node();
   }

@@ -4,7 +4,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.Duty;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Task;
 import io.systole.scheduler.ordering.NotificationRound.Place;
 import io.systole.scheduler.preferences.Duties;
@@ -55,14 +55,14 @@ final class Rounds {
             .flatMap(name -> underWay.entriesOf(name).stream())
             .filter(one -> one.kept() && (underWay.succeeds(one) || hasFailed(one)))
             .filter(one -> NotificationRound.taskOf(one) == task)
-            .sorted(Comparator.comparing(Intent::key))
+            .sorted(Comparator.comparing(LedgerEntry::key))
             .toList());
   }
 
   /** As in Pacemaker, instances are also notified after an operation whose agent has failed. */
-  private boolean hasFailed(Intent intent) {
+  private boolean hasFailed(LedgerEntry intent) {
     Node node = cluster.node(intent.call().node().value());
-    return intent.stage() == Intent.Stage.FAILED
+    return intent.stage() == LedgerEntry.Stage.FAILED
         && intent.call().changesRole()
         && node != null
         && node.online();

@@ -4,7 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.history.Claim;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.Sighting;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
@@ -27,13 +27,13 @@ public record Migration(
     String resource,
     NodeName source,
     NodeName target,
-    ImmutableList<Intent> entries,
+    ImmutableList<LedgerEntry> entries,
     Digests.Change change) {
 
   /** The migrations in the ledger, each with the stops and reloads on its source and target. */
   static List<Migration> among(UnderWay underWay) {
     Map<List<String>, Migration> found = new LinkedHashMap<>();
-    for (Intent first : underWay.entries()) {
+    for (LedgerEntry first : underWay.entries()) {
       String source = first.meta("migrate_source");
       String target = first.meta("migrate_target");
       if (first.call().migrates() && NodeName.isValid(source) && NodeName.isValid(target)) {
@@ -45,8 +45,9 @@ public record Migration(
     return List.copyOf(found.values());
   }
 
-  private static Migration of(UnderWay underWay, Intent first, NodeName source, NodeName target) {
-    ImmutableList<Intent> entries =
+  private static Migration of(
+      UnderWay underWay, LedgerEntry first, NodeName source, NodeName target) {
+    ImmutableList<LedgerEntry> entries =
         underWay.entriesOf(first.call().resource()).stream()
             .filter(one -> one.kept() || one.call().migrates())
             .filter(one -> one.call().node().equals(source) || one.call().node().equals(target))
@@ -61,14 +62,16 @@ public record Migration(
   }
 
   /** The entry for a task. The repetition of a lost operation takes precedence. */
-  public Optional<Intent> entry(Task task) {
+  public Optional<LedgerEntry> entry(Task task) {
     return entries.stream()
         .filter(one -> one.call().is(task))
-        .min(Comparator.comparing(one -> one.stage() == Intent.Stage.LOST));
+        .min(Comparator.comparing(one -> one.stage() == LedgerEntry.Stage.LOST));
   }
 
   boolean hasArrived() {
-    return entry(Task.MIGRATE_FROM).filter(from -> from.stage() == Intent.Stage.DONE).isPresent();
+    return entry(Task.MIGRATE_FROM)
+        .filter(from -> from.stage() == LedgerEntry.Stage.DONE)
+        .isPresent();
   }
 
   /** Whether the resource has arrived, and the maintenance of the source holds its stop back. */
@@ -95,7 +98,7 @@ public record Migration(
 
   /** After a new connection, a source only reports that it may hold the resource. */
   private boolean mayHaveStayed(UnderWay underWay) {
-    return entry(Task.MIGRATE_TO).filter(to -> to.stage() == Intent.Stage.DONE).isPresent()
+    return entry(Task.MIGRATE_TO).filter(to -> to.stage() == LedgerEntry.Stage.DONE).isPresent()
         && Sighting.of(
                 source, StatusHistories.of(underWay.present().cib(), resource, source), _ -> false)
             .flatMap(Sighting::role)
@@ -108,10 +111,10 @@ public record Migration(
    * administrator or a DC without a ledger has taken the resource over.
    */
   boolean isLeftToHistory(UnderWay underWay) {
-    if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == Intent.Stage.LOST)) {
+    if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == LedgerEntry.Stage.LOST)) {
       return false;
     }
-    boolean failed = entries.stream().anyMatch(one -> one.stage() == Intent.Stage.FAILED);
+    boolean failed = entries.stream().anyMatch(one -> one.stage() == LedgerEntry.Stage.FAILED);
     Subjects subjects = underWay.subjects();
     Optional<HistoryEntry> last =
         underWay.isReachable(source)

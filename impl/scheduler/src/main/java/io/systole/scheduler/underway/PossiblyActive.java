@@ -1,7 +1,7 @@
 package io.systole.scheduler.underway;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
 import java.util.List;
@@ -13,8 +13,8 @@ import java.util.List;
  * @param entries the operations whose effect is not known, and the demotions and stops that were
  *     ordered since
  */
-public record PossiblyActive(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries) {
-  public Intent.Call call() {
+public record PossiblyActive(ImmutableList<NodeName> nodes, ImmutableList<LedgerEntry> entries) {
+  public LedgerEntry.Call call() {
     return entries.getFirst().call();
   }
 
@@ -41,7 +41,7 @@ public record PossiblyActive(ImmutableList<NodeName> nodes, ImmutableList<Intent
   /** Whether the claim that each operation leaves has ended, as by a fencing of the node. */
   private boolean isCleared(UnderWay underWay, NodeName node) {
     return underWay.hasClaims()
-        && entries.stream().noneMatch(Intent::isOpen)
+        && entries.stream().noneMatch(LedgerEntry::isOpen)
         && !underWay.isClaimed(call().resource(), node.value());
   }
 }

@@ -4,7 +4,7 @@ import com.google.common.collect.Table;
 import com.google.common.collect.Tables;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Claim;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.Sighting;
 import io.systole.cib.history.StatusHistories;
@@ -40,7 +40,7 @@ public final class Projection {
   /** The nodes for which an earlier fencing does not count. */
   private final Set<String> unfenced = new LinkedHashSet<>();
 
-  private record Change(Intent.Call call, Function<Element, Element> ofHistory) {}
+  private record Change(LedgerEntry.Call call, Function<Element, Element> ofHistory) {}
 
   /** The parameters that a running start or promotion is assumed to have. */
   public enum Parameters {
@@ -81,8 +81,8 @@ public final class Projection {
     return projection.cib();
   }
 
-  private void add(Intent intent) {
-    Intent.Call call = intent.call();
+  private void add(LedgerEntry intent) {
+    LedgerEntry.Call call = intent.call();
     if (!call.hasEffect()) {
       return;
     }
@@ -91,14 +91,14 @@ public final class Projection {
       return;
     }
     Task task = call.changesRole() ? call.task() : isPromoted(call) ? Task.PROMOTE : Task.START;
-    String lock = call.is(Task.STOP) ? intent.meta(Intent.LOCK) : "";
+    String lock = call.is(Task.STOP) ? intent.meta(LedgerEntry.LOCK) : "";
     change(
         call,
         call.node(),
         history -> {
           Element own = call.is(Task.START) ? withAgent(history, call) : history;
           return after(
-              lock.isEmpty() ? own.without(Intent.LOCK) : own.with(Intent.LOCK, lock),
+              lock.isEmpty() ? own.without(LedgerEntry.LOCK) : own.with(LedgerEntry.LOCK, lock),
               task,
               call.node());
         });
@@ -112,7 +112,7 @@ public final class Projection {
   }
 
   /** Gives the last projected entry an attribute that the real one will have. */
-  private void stamp(Intent.Call call, NodeName node, String name, String value) {
+  private void stamp(LedgerEntry.Call call, NodeName node, String name, String value) {
     change(
         call,
         node,
@@ -122,14 +122,14 @@ public final class Projection {
   }
 
   /** Gives a history the agent of the start, since the agent may have changed. */
-  private static Element withAgent(Element history, Intent.Call start) {
+  private static Element withAgent(Element history, LedgerEntry.Call start) {
     return history.without("provider").toBuilder()
         .attributes(StatusHistories.empty(start).attributes())
         .build();
   }
 
   private void add(Migration migration) {
-    Intent.Call call = migration.entries().getFirst().call();
+    LedgerEntry.Call call = migration.entries().getFirst().call();
     if (!underWay.isDown(migration.source())) {
       change(call, migration.source(), history -> after(history, Task.STOP, migration.source()));
     }
@@ -160,7 +160,7 @@ public final class Projection {
     unfenced.add(open.node().name());
   }
 
-  private void assumeActive(Intent.Call call, NodeName node, boolean promoted) {
+  private void assumeActive(LedgerEntry.Call call, NodeName node, boolean promoted) {
     change(
         call,
         node,
@@ -172,12 +172,12 @@ public final class Projection {
                         .with(HistoryEntry.PROJECTED, HistoryEntry.POSSIBLY_ACTIVE)));
   }
 
-  private static Intent.Call call(OpenClaims.Open open) {
+  private static LedgerEntry.Call call(OpenClaims.Open open) {
     return call(open.claim().resource(), open.resource(), open.claim().node());
   }
 
-  private static Intent.Call call(String name, Resource resource, NodeName node) {
-    return new Intent.Call(
+  private static LedgerEntry.Call call(String name, Resource resource, NodeName node) {
+    return new LedgerEntry.Call(
         name, StatusHistories.agentOf(resource.xml()), Task.START.word(), 0, node, node);
   }
 
@@ -186,7 +186,7 @@ public final class Projection {
   }
 
   /** A reload is recorded as the start or promotion that has led to the present role. */
-  private boolean isPromoted(Intent.Call call) {
+  private boolean isPromoted(LedgerEntry.Call call) {
     Subjects subjects = underWay.subjects();
     return subjects
         .on(call.resource(), subjects.node(call.node()))
@@ -226,7 +226,7 @@ public final class Projection {
   }
 
   /** Queues a change of a history. Its pending entries are dropped, since the ledger has them. */
-  private void change(Intent.Call call, NodeName node, UnaryOperator<Element> change) {
+  private void change(LedgerEntry.Call call, NodeName node, UnaryOperator<Element> change) {
     String name = underWay.subjects().node(node).name();
     Change earlier = changes.get(name, call.resource());
     Function<Element, Element> first =

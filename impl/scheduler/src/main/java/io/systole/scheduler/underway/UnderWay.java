@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Multimaps;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.Sighting;
@@ -34,14 +34,14 @@ import java.util.stream.Stream;
 public final class UnderWay {
   private final ClusterState present;
   private final Subjects subjects;
-  private final ImmutableList<Intent> entries;
+  private final ImmutableList<LedgerEntry> entries;
   private final ImmutableList<Claim> claims;
-  private final ImmutableListMultimap<String, Intent> byResource;
+  private final ImmutableListMultimap<String, LedgerEntry> byResource;
   private final List<Migration> migrations = new ArrayList<>();
   private final List<PossiblyActive> possiblyActive = new ArrayList<>();
-  private final Set<Intent> ofMigrations = new LinkedHashSet<>();
+  private final Set<LedgerEntry> ofMigrations = new LinkedHashSet<>();
 
-  private UnderWay(ClusterState present, ImmutableList<Intent> entries) {
+  private UnderWay(ClusterState present, ImmutableList<LedgerEntry> entries) {
     this.present = present;
     this.subjects = new Subjects(present);
     this.entries = entries;
@@ -50,7 +50,7 @@ public final class UnderWay {
   }
 
   public static UnderWay in(ClusterState present) {
-    ImmutableList<Intent> entries =
+    ImmutableList<LedgerEntry> entries =
         present.cib().child("status").map(LedgerSection::read).orElse(ImmutableList.of());
     return new UnderWay(present, entries).sorted(List.of());
   }
@@ -61,7 +61,7 @@ public final class UnderWay {
   }
 
   private UnderWay sorted(List<Migration> abandoned) {
-    Set<Intent> taken = new LinkedHashSet<>();
+    Set<LedgerEntry> taken = new LinkedHashSet<>();
     for (Migration migration : Migration.among(this)) {
       if (migration.isLeftToHistory(this)) {
         continue;
@@ -74,9 +74,9 @@ public final class UnderWay {
         assumeActive(ImmutableList.of(migration.source(), migration.target()), migration.entries());
       }
     }
-    for (Intent intent : entries) {
+    for (LedgerEntry intent : entries) {
       if (hasUnknownOutcome(intent) && intent.call().changesRole() && !taken.contains(intent)) {
-        ImmutableList<Intent> related =
+        ImmutableList<LedgerEntry> related =
             entriesOf(intent.call().resource()).stream()
                 .filter(one -> one.call().sharesInstance(intent.call()) && one.call().changesRole())
                 .filter(one ->
@@ -91,7 +91,7 @@ public final class UnderWay {
   }
 
   /** Skips fence devices, which may run twice, and connections, of which a node accepts one. */
-  private void assumeActive(ImmutableList<NodeName> nodes, ImmutableList<Intent> related) {
+  private void assumeActive(ImmutableList<NodeName> nodes, ImmutableList<LedgerEntry> related) {
     AgentName agent = related.getFirst().call().agent();
     if (!agent.isFenceDevice() && !agent.isConnection()) {
       possiblyActive.add(new PossiblyActive(nodes, related));
@@ -107,11 +107,11 @@ public final class UnderWay {
     return subjects;
   }
 
-  public ImmutableList<Intent> entries() {
+  public ImmutableList<LedgerEntry> entries() {
     return entries;
   }
 
-  public ImmutableList<Intent> entriesOf(String resource) {
+  public ImmutableList<LedgerEntry> entriesOf(String resource) {
     return byResource.get(resource);
   }
 
@@ -131,15 +131,15 @@ public final class UnderWay {
   }
 
   /** The running or finished probes that began before a forgotten migration was ruled out. */
-  public List<Intent> earlyProbes() {
+  public List<LedgerEntry> earlyProbes() {
     return entries.stream()
         .filter(one -> one.kept() && one.call().isProbe() && isReachable(one.call().node()))
         .filter(one -> one.isOpen() ? runs(one) : isLastAndEmpty(one))
         .toList();
   }
 
-  private boolean isLastAndEmpty(Intent probe) {
-    Intent.Call call = probe.call();
+  private boolean isLastAndEmpty(LedgerEntry probe) {
+    LedgerEntry.Call call = probe.call();
     return Sighting.last(StatusHistories.of(present.cib(), call.resource(), call.node()))
         .filter(last -> last.isOf(probe.key()) && last.rc() == OcfResult.NOT_RUNNING)
         .isPresent();
@@ -165,34 +165,34 @@ public final class UnderWay {
   }
 
   /** The running operations that are not part of {@link #migrations}. */
-  public List<Intent> single() {
+  public List<LedgerEntry> single() {
     return entries.stream().filter(one -> runs(one) && !ofMigrations.contains(one)).toList();
   }
 
   /** Whether an operation is open, and its result can arrive. */
-  public boolean runs(Intent intent) {
-    Intent.Call call = intent.call();
+  public boolean runs(LedgerEntry intent) {
+    LedgerEntry.Call call = intent.call();
     return intent.isOpen()
         && isReachable(call.performer())
         && (isReachable(call.node()) || awaitsProbe(call));
   }
 
   /** Whether the plan can assume the state that a running operation will leave. */
-  public boolean isForeseen(Intent intent) {
+  public boolean isForeseen(LedgerEntry intent) {
     return isReachable(intent.call().node()) && !intent.call().migrates();
   }
 
   /** Whether an operation has succeeded, or the plan assumes that it will. */
-  public boolean succeeds(Intent intent) {
-    return intent.stage() == Intent.Stage.DONE || runs(intent);
+  public boolean succeeds(LedgerEntry intent) {
+    return intent.stage() == LedgerEntry.Stage.DONE || runs(intent);
   }
 
-  boolean hasUnknownOutcome(Intent intent) {
-    return intent.stage() == Intent.Stage.LOST || (intent.isOpen() && !runs(intent));
+  boolean hasUnknownOutcome(LedgerEntry intent) {
+    return intent.stage() == LedgerEntry.Stage.LOST || (intent.isOpen() && !runs(intent));
   }
 
   /** After a clean-up of its connection or machine, a remote node is offline until their probes. */
-  private boolean awaitsProbe(Intent.Call call) {
+  private boolean awaitsProbe(LedgerEntry.Call call) {
     Node node = present.node(call.node().value());
     Resource connection = node == null ? null : node.connection();
     if (connection == null) {
@@ -216,8 +216,8 @@ public final class UnderWay {
   }
 
   /** How the parameters of an operation differ from those that it would receive now. */
-  public Digests.Change changeSince(Intent intent) {
-    Intent.Call call = intent.call();
+  public Digests.Change changeSince(LedgerEntry intent) {
+    LedgerEntry.Call call = intent.call();
     Node node = present.node(call.node().value());
     Optional<Resource> resource =
         Optional.ofNullable(node).flatMap(known -> subjects.on(call.resource(), known));

@@ -11,7 +11,7 @@ import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
@@ -62,8 +62,8 @@ public final class InterruptedPlan {
     Map<String, Synapse> calls = new TreeMap<>();
     for (Synapse one : byId.values()) {
       if (one.action().is("rsc_op") && intent(one).call().hasEffect()) {
-        Intent intent = intent(one);
-        Intent.Call call = intent.call();
+        LedgerEntry intent = intent(one);
+        LedgerEntry.Call call = intent.call();
         String task =
             call.is(Task.NOTIFY)
                 ? intent.meta("notify_type") + "-" + intent.meta("notify_operation")
@@ -159,10 +159,10 @@ public final class InterruptedPlan {
             .flatMap(one -> one.action().children().stream())
             .map(entry -> entry.attribute(LedgerMarks.ACTION, ""))
             .collect(toImmutableSet());
-    List<Intent> ledger = new ArrayList<>(List.of(intent(running)));
+    List<LedgerEntry> ledger = new ArrayList<>(List.of(intent(running)));
     ended.stream()
         .filter(one -> one.action().has(LedgerMarks.KEPT) && !released.contains(one.action().id()))
-        .forEach(one -> ledger.add(intent(one).at(Intent.Stage.DONE)));
+        .forEach(one -> ledger.add(intent(one).at(LedgerEntry.Stage.DONE)));
     Plan plan = live;
     Plan part =
         new Plan(
@@ -174,7 +174,7 @@ public final class InterruptedPlan {
     return withLedger(Execution.of(part, ImmutableList.of()).cib(), ledger);
   }
 
-  public static Element withLedger(Element cib, List<Intent> ledger) {
+  public static Element withLedger(Element cib, List<LedgerEntry> ledger) {
     return cib.withChildren(
         cib.children().stream()
             .map(part -> part.is("status") ? LedgerSection.with(part, ledger) : part)
@@ -185,7 +185,7 @@ public final class InterruptedPlan {
     return synapse.action().attribute("operation", "").equals(operation);
   }
 
-  private static Intent intent(Synapse synapse) {
+  private static LedgerEntry intent(Synapse synapse) {
     Element action = synapse.action();
     Element primitive = action.child("primitive").orElseThrow();
     Map<String, String> meta = new TreeMap<>();
@@ -198,12 +198,12 @@ public final class InterruptedPlan {
             meta.put(name.substring(META.length()), value);
           }
         });
-    action.attribute(Intent.LOCK).ifPresent(since -> meta.put(Intent.LOCK, since));
+    action.attribute(LedgerEntry.LOCK).ifPresent(since -> meta.put(LedgerEntry.LOCK, since));
     String node = action.attribute("on_node", "");
-    return new Intent(
+    return new LedgerEntry(
         new TransitionKey(
             synapse.actionId(), 1, Integer.parseInt(meta.getOrDefault("op_target_rc", "0")), "dc"),
-        new Intent.Call(
+        new LedgerEntry.Call(
             primitive.id(),
             new AgentName(
                 primitive.attribute("class", ""),
@@ -213,9 +213,9 @@ public final class InterruptedPlan {
             Long.parseLong(meta.getOrDefault("interval", "0")),
             new NodeName(node),
             new NodeName(action.attribute("router_node", node))),
-        Intent.Stage.OPEN,
+        LedgerEntry.Stage.OPEN,
         action.has(LedgerMarks.KEPT),
-        new Intent.Details(
+        new LedgerEntry.Details(
             "",
             NOW,
             Duration.ZERO,

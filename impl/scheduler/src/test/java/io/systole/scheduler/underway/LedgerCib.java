@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import com.google.common.base.Splitter;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.Sighting;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.AgentName;
@@ -64,7 +64,7 @@ final class LedgerCib {
     AgentName agent =
         StatusHistories.agentOf(
             Element.of("primitive", "class", "ocf", "provider", "test", "type", "plain"));
-    Intent.Call call = new Intent.Call(resource, agent, "start", 0, name, name);
+    LedgerEntry.Call call = new LedgerEntry.Call(resource, agent, "start", 0, name, name);
     edits.add(
         whole -> StatusHistories.edit(whole, call, one -> one.with(Sighting.CLAIM, "started")));
     return this;

@@ -21,7 +21,7 @@ import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.GraphWords;
@@ -174,8 +174,8 @@ class LivePlanTest {
   @Test
   void aMigrationThatAnotherDcHasCompletedIsNotRepeated() {
     migrating();
-    List<Intent> ledger =
-        Lists.transform(LedgerSection.read(status), one -> one.at(Intent.Stage.DONE));
+    List<LedgerEntry> ledger =
+        Lists.transform(LedgerSection.read(status), one -> one.at(LedgerEntry.Stage.DONE));
     status =
         LedgerSection.with(cib.to(Plans::running).build().child("status").orElseThrow(), ledger);
     assertEquals("[]", calls());
@@ -315,7 +315,7 @@ class LivePlanTest {
             status,
             Lists.transform(
                 LedgerSection.read(status),
-                one -> one.isOpen() ? one.at(Intent.Stage.FAILED) : one));
+                one -> one.isOpen() ? one.at(LedgerEntry.Stage.FAILED) : one));
     cib.set("dbs", "target-role=Unpromoted");
     assertEquals("[db post-promote n1, db post-promote n2]", calls());
   }
@@ -335,16 +335,16 @@ class LivePlanTest {
   @Test
   void aFencedInstanceWhoseStopHadBegunIsReportedOnce() {
     promoting("db promote n1");
-    List<Intent> ledger = new ArrayList<>(LedgerSection.read(status));
-    Intent.Call promotion = ledger.getFirst().call();
+    List<LedgerEntry> ledger = new ArrayList<>(LedgerSection.read(status));
+    LedgerEntry.Call promotion = ledger.getFirst().call();
     NodeName lost = new NodeName("n2");
     ledger.add(
-        new Intent(
+        new LedgerEntry(
             new TransitionKey(99, 1, 0, "other"),
-            new Intent.Call("db", promotion.agent(), "stop", 0, lost, lost),
-            Intent.Stage.DONE,
+            new LedgerEntry.Call("db", promotion.agent(), "stop", 0, lost, lost),
+            LedgerEntry.Stage.DONE,
             true,
-            new Intent.Details("", 0, Duration.ZERO, ImmutableSortedMap.of())));
+            new LedgerEntry.Details("", 0, Duration.ZERO, ImmutableSortedMap.of())));
     Element fenced =
         Element.of("node_state", "id", "2", "uname", "n2", "in_ccm", "false", "expected", "down");
     status = LedgerSection.with(status.withChild(1, fenced), ledger);

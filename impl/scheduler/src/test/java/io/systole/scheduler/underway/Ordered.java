@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** An {@code <rsc_op>} of a graph, with its entry in the ledger. */
-record Ordered(Intent intent, ImmutableSortedMap<String, String> parameters) {
+record Ordered(LedgerEntry intent, ImmutableSortedMap<String, String> parameters) {
   private static final String META = "CRM_meta_";
 
   static Ordered of(Element action, int transition) {
@@ -29,10 +29,10 @@ record Ordered(Intent intent, ImmutableSortedMap<String, String> parameters) {
         meta.put(name.substring(META.length()), value);
       }
     });
-    action.attribute(Intent.LOCK).ifPresent(since -> meta.put(Intent.LOCK, since));
+    action.attribute(LedgerEntry.LOCK).ifPresent(since -> meta.put(LedgerEntry.LOCK, since));
     String node = action.attribute("on_node", "");
-    Intent.Call call =
-        new Intent.Call(
+    LedgerEntry.Call call =
+        new LedgerEntry.Call(
             primitive.id(),
             StatusHistories.agentOf(primitive),
             action.attribute("operation", ""),
@@ -41,12 +41,12 @@ record Ordered(Intent intent, ImmutableSortedMap<String, String> parameters) {
             new NodeName(action.attribute("router_node", node)));
     int expected = Integer.parseInt(given.getOrDefault(META + "op_target_rc", "0"));
     return new Ordered(
-        new Intent(
+        new LedgerEntry(
             new TransitionKey(Integer.parseInt(action.id()), transition, expected, "dc"),
             call,
-            Intent.Stage.OPEN,
+            LedgerEntry.Stage.OPEN,
             action.has(LedgerMarks.KEPT),
-            new Intent.Details(
+            new LedgerEntry.Details(
                 call.isProbe() ? "" : digest(given, call.recurs()),
                 0,
                 Duration.ZERO,
@@ -83,7 +83,7 @@ record Ordered(Intent intent, ImmutableSortedMap<String, String> parameters) {
 
   /** Such as {@code db pre-stop n1}. */
   String name() {
-    Intent.Call call = intent.call();
+    LedgerEntry.Call call = intent.call();
     String task =
         call.is(Task.NOTIFY)
             ? meta("notify_type") + "-" + meta("notify_operation")

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.Task;
@@ -31,10 +31,10 @@ final class PlayedCluster {
   static final long NOW = 1_790_000_000L;
 
   private final Recorder status;
-  private final Map<TransitionKey, Intent> ledger = new TreeMap<>();
+  private final Map<TransitionKey, LedgerEntry> ledger = new TreeMap<>();
   private final Map<TransitionKey, Ordered> running = new LinkedHashMap<>();
   private final List<Event> log = new ArrayList<>();
-  private final List<Intent.Call> calls = new ArrayList<>();
+  private final List<LedgerEntry.Call> calls = new ArrayList<>();
   private final Map<Integer, Synapse> waiting = new LinkedHashMap<>();
   private final Map<TransitionKey, Synapse> awaited = new TreeMap<>();
   private final Set<Integer> done = new TreeSet<>();
@@ -100,7 +100,7 @@ final class PlayedCluster {
   }
 
   /** All calls that have ended, with probes and the first runs of monitors. */
-  List<Intent.Call> calls() {
+  List<LedgerEntry.Call> calls() {
     return calls;
   }
 
@@ -137,7 +137,7 @@ final class PlayedCluster {
 
   /** An executor runs one call of a resource at a time, so no monitor ends after its stop. */
   private boolean isBehindMonitor(Ordered order) {
-    Intent.Call call = order.intent().call();
+    LedgerEntry.Call call = order.intent().call();
     return call.is(Task.STOP)
         && running.values().stream()
             .takeWhile(one -> !one.equals(order))
@@ -262,12 +262,13 @@ final class PlayedCluster {
   private void end(Ordered order) {
     TransitionKey key = order.intent().key();
     running.remove(key);
-    ledger.computeIfPresent(key, (_, entry) -> entry.kept() ? entry.at(Intent.Stage.DONE) : null);
+    ledger.computeIfPresent(
+        key, (_, entry) -> entry.kept() ? entry.at(LedgerEntry.Stage.DONE) : null);
     status.operation(order);
     note(order, true);
     calls.add(order.intent().call());
     Synapse synapse = awaited.remove(key);
-    Intent.Call call = order.intent().call();
+    LedgerEntry.Call call = order.intent().call();
     if (synapse == null
         || call.is(Task.DELETE)
         || (call.agent().isConnection() && call.is(Task.START))) {

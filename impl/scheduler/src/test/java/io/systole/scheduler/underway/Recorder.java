@@ -7,7 +7,7 @@ import io.systole.cib.FailCountKey;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
@@ -49,7 +49,7 @@ final class Recorder {
 
   /** The result of an {@code <rsc_op>}. */
   void operation(Ordered order) {
-    Intent.Call call = order.intent().call();
+    LedgerEntry.Call call = order.intent().call();
     switch (call.operation()) {
       case "notify" -> {}
       case "delete" -> forget(call.node().value(), call.resource());
@@ -74,7 +74,7 @@ final class Recorder {
     return left.build();
   }
 
-  private void connection(Intent.Call call) {
+  private void connection(LedgerEntry.Call call) {
     if (call.is(Task.START) || call.is(Task.MIGRATE_FROM)) {
       state(
           call.resource(),
@@ -179,7 +179,7 @@ final class Recorder {
   }
 
   private Element recorded(Element history, Ordered order) {
-    Intent.Call call = order.intent().call();
+    LedgerEntry.Call call = order.intent().call();
     Optional<OperationRecord> last =
         OperationRecord.in(history).stream()
             .filter(one -> one.intervalMillis() == 0 && !isFailure(one.element()))
@@ -235,8 +235,8 @@ final class Recorder {
   }
 
   private Element entry(Ordered order, String operation, String suffix) {
-    Intent intent = order.intent();
-    Intent.Call call = intent.call();
+    LedgerEntry intent = order.intent();
+    LedgerEntry.Call call = intent.call();
     int rc = intent.key().targetRc();
     return Element.builder(OperationRecord.TAG)
         .attribute("id", call.resource() + "_" + suffix)
@@ -250,7 +250,7 @@ final class Recorder {
         .attributes(OperationRecord.result(rc, OperationRecord.DONE))
         .attribute("interval", call.intervalMillis())
         .attribute("last-rc-change", ++seconds)
-        .attributes(Maps.filterKeys(intent.details().meta(), Intent.ENDS::contains))
+        .attributes(Maps.filterKeys(intent.details().meta(), LedgerEntry.ENDS::contains))
         .attribute("op-digest", Ordered.digest(order.parameters(), call.recurs()))
         .build();
   }
@@ -259,7 +259,7 @@ final class Recorder {
     return entry.id().endsWith("_last_failure_0");
   }
 
-  private static boolean recursLike(Element entry, String operation, Intent.Call call) {
+  private static boolean recursLike(Element entry, String operation, LedgerEntry.Call call) {
     OperationRecord record = new OperationRecord(entry);
     return !isFailure(entry)
         && record.operation().equals(operation)
@@ -267,14 +267,16 @@ final class Recorder {
   }
 
   private void history(Ordered order, UnaryOperator<Element> change) {
-    Intent.Call call = order.intent().call();
-    String lock = order.intent().meta(Intent.LOCK);
+    LedgerEntry.Call call = order.intent().call();
+    String lock = order.intent().meta(LedgerEntry.LOCK);
     UnaryOperator<Element> locked =
         old ->
             change.apply(
                 !call.changesRole()
                     ? old
-                    : lock.isEmpty() ? old.without(Intent.LOCK) : old.with(Intent.LOCK, lock));
+                    : lock.isEmpty()
+                        ? old.without(LedgerEntry.LOCK)
+                        : old.with(LedgerEntry.LOCK, lock));
     histories(
         call.node().value(),
         all -> {

@@ -8,7 +8,7 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.Sets;
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.Task;
 import io.systole.xml.Element;
@@ -32,7 +32,7 @@ final class RestLaws {
   /** The monitors that have not begun after the last start or promotion of their instance. */
   static List<String> missingMonitors(PlayedCluster cluster) {
     Map<String, Set<Long>> missing = new TreeMap<>();
-    for (Intent.Call call : cluster.calls()) {
+    for (LedgerEntry.Call call : cluster.calls()) {
       if (call.recurs()) {
         missing.getOrDefault(place(call), new TreeSet<>()).remove(call.intervalMillis());
       } else if (call.is(Task.START) || call.is(Task.MIGRATE_FROM) || call.is(Task.PROMOTE)) {
@@ -46,7 +46,7 @@ final class RestLaws {
   }
 
   /** Two monitors with one interval are a mistake in the configuration, and neither runs. */
-  private static Set<Long> intervals(Element cib, Intent.Call activation) {
+  private static Set<Long> intervals(Element cib, LedgerEntry.Call activation) {
     ListMultimap<Long, Element> monitors = MultimapBuilder.treeKeys().arrayListValues().build();
     cib.child("configuration").stream()
         .flatMap(Element::descendants)
@@ -148,7 +148,7 @@ final class RestLaws {
         : changed;
   }
 
-  private static Set<String> takenDown(List<Intent.Call> calls) {
+  private static Set<String> takenDown(List<LedgerEntry.Call> calls) {
     return calls.stream()
         .filter(one -> one.is(Task.STOP) || one.is(Task.DEMOTE))
         .map(RestLaws::place)
@@ -173,7 +173,7 @@ final class RestLaws {
                 .filter(one -> one.is(Task.PROMOTE) && isRival(one, rival.intent().call()))
                 .forEach(one -> breaches.add("HASTE: " + place(one) + " before " + rival.name()));
           }
-          for (Intent.Call call : List.copyOf(cluster.calls())) {
+          for (LedgerEntry.Call call : List.copyOf(cluster.calls())) {
             if (call.recurs() && scored.add(place(call))) {
               addRivals(cluster, call, rivals);
               cluster.setAttribute(call.node().value(), SCORE + call.resource(), "10");
@@ -184,7 +184,8 @@ final class RestLaws {
   }
 
   /** A promotion that runs already is not withdrawn. */
-  private static void addRivals(PlayedCluster cluster, Intent.Call scoring, List<Ordered> rivals) {
+  private static void addRivals(
+      PlayedCluster cluster, LedgerEntry.Call scoring, List<Ordered> rivals) {
     List<Ordered> others =
         cluster.running().stream().filter(one -> isRival(one.intent().call(), scoring)).toList();
     if (cluster.running().stream().noneMatch(one -> one.intent().call().is(Task.PROMOTE))) {
@@ -192,7 +193,7 @@ final class RestLaws {
     }
   }
 
-  private static boolean isRival(Intent.Call one, Intent.Call other) {
+  private static boolean isRival(LedgerEntry.Call one, LedgerEntry.Call other) {
     return one.resource().equals(other.resource()) && !one.node().equals(other.node());
   }
 
@@ -216,7 +217,7 @@ final class RestLaws {
     return count;
   }
 
-  private static String place(Intent.Call call) {
+  private static String place(LedgerEntry.Call call) {
     return call.resource() + " " + call.node();
   }
 }

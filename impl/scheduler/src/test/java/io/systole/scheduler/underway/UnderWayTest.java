@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.google.common.collect.Streams;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Claim;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
@@ -128,7 +128,8 @@ class UnderWayTest {
   void aRepeatedStopTakesThePlaceOfALostOne(String stops) {
     UnderWay underWay = ledger.entries("migrate_from n2 done; " + stops).read();
     assertEquals(
-        Intent.Stage.OPEN, underWay.migrations().getFirst().entry(Task.STOP).orElseThrow().stage());
+        LedgerEntry.Stage.OPEN,
+        underWay.migrations().getFirst().entry(Task.STOP).orElseThrow().stage());
   }
 
   @Test
@@ -155,7 +156,7 @@ class UnderWayTest {
       String host, String history, boolean runs) {
     cib.resources(LedgerCib.REMOTE).connected(host, "r", history).state("r", "in_ccm='false'");
     UnderWay underWay = ledger.entries("start r open performer=n1").read();
-    Intent start = underWay.entries().getFirst();
+    LedgerEntry start = underWay.entries().getFirst();
     assertEquals(runs, underWay.runs(start));
     assertFalse(underWay.isForeseen(start));
   }
@@ -265,7 +266,7 @@ class UnderWayTest {
         .collect(joining(", "));
   }
 
-  private static List<String> tasks(List<Intent> entries) {
+  private static List<String> tasks(List<LedgerEntry> entries) {
     return entries.stream().map(one -> one.call().operation()).toList();
   }
 }

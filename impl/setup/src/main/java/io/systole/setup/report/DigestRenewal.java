@@ -1,7 +1,7 @@
 package io.systole.setup.report;
 
 import io.systole.cib.NodeState;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.history.RunningOperations;
@@ -72,7 +72,7 @@ final class DigestRenewal {
         new DigestRenewal(
             Plan.of(EffectiveCib.of(real), nowSeconds, Origin.LIVE),
             Plan.of(EffectiveCib.of(masked), nowSeconds, Origin.LIVE));
-    List<Intent> running = RunningOperations.in(real);
+    List<LedgerEntry> running = RunningOperations.in(real);
     for (Resource resource : renewal.real.cluster().resources()) {
       renewal.histories(resource);
       renewal.unfencings(resource);
@@ -107,7 +107,7 @@ final class DigestRenewal {
     }
   }
 
-  private void operation(Resource resource, Intent.Call call) {
+  private void operation(Resource resource, LedgerEntry.Call call) {
     String id = ClusterEvent.primitive(call.resource());
     Node node = resource.configId().equals(id) ? real.cluster().node(call.node().value()) : null;
     if (node != null) {

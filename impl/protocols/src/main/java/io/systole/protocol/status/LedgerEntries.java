@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.StatusHistories;
 import io.systole.cib.values.Values;
 import io.systole.protocol.executor.AgentParameters;
@@ -15,16 +15,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Makes the entries of the ledger from the actions of a plan. */
-final class Intents {
+final class LedgerEntries {
   private static final String META = "CRM_meta_";
 
-  private Intents() {}
+  private LedgerEntries() {}
 
   /** The entry of an {@code <rsc_op>}. */
-  static Intent of(TransitionKey key, GraphAction action) {
+  static LedgerEntry of(TransitionKey key, GraphAction action) {
     Element primitive = action.element().child("primitive").orElse(Element.of("primitive"));
-    Intent.Call call =
-        new Intent.Call(
+    LedgerEntry.Call call =
+        new LedgerEntry.Call(
             primitive.id(),
             StatusHistories.agentOf(primitive),
             action.operation(),
@@ -45,20 +45,23 @@ final class Intents {
         meta.put(name.substring(META.length()), value);
       }
     });
-    action.element().attribute(Intent.LOCK).ifPresent(since -> meta.put(Intent.LOCK, since));
-    Intent.Details details =
-        new Intent.Details(
+    action
+        .element()
+        .attribute(LedgerEntry.LOCK)
+        .ifPresent(since -> meta.put(LedgerEntry.LOCK, since));
+    LedgerEntry.Details details =
+        new LedgerEntry.Details(
             call.isProbe() ? "" : LrmHistory.digest(given, call.recurs()),
             0,
             action.timeout(),
             ImmutableSortedMap.copyOfSorted(meta));
-    return new Intent(
-        key, call, Intent.Stage.OPEN, action.element().has(LedgerMarks.KEPT), details);
+    return new LedgerEntry(
+        key, call, LedgerEntry.Stage.OPEN, action.element().has(LedgerMarks.KEPT), details);
   }
 
   private static boolean isKept(String name) {
     return (name.startsWith("notify_") && XmlNames.isAttributeName(name))
-        || Intent.ENDS.contains(name)
+        || LedgerEntry.ENDS.contains(name)
         || name.equals("record_pending");
   }
 }

@@ -15,7 +15,8 @@ import java.time.Duration;
  * @param kept whether the entry stays after the operation ends, because further operations must
  *     follow: the rest of a migration, or notifications
  */
-public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, Details details) {
+public record LedgerEntry(
+    TransitionKey key, Call call, Stage stage, boolean kept, Details details) {
   /** The key in {@link Details#meta} of the time since which a stop locks its resource. */
   public static final String LOCK = "shutdown-lock";
 
@@ -133,12 +134,12 @@ public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, De
     return details.meta.getOrDefault(name, "");
   }
 
-  public Intent at(Stage next) {
-    return new Intent(key, call, next, kept, details);
+  public LedgerEntry at(Stage next) {
+    return new LedgerEntry(key, call, next, kept, details);
   }
 
-  public Intent since(long seconds) {
-    return new Intent(
+  public LedgerEntry since(long seconds) {
+    return new LedgerEntry(
         key,
         call,
         stage,
