@@ -87,11 +87,11 @@ Interrupted(s) ==
 
 (* Nobody has watched, so "stopped" may be false. The DC probes what is unknown. A history *)
 (* with a failure has to stay, so the executor probes that resource itself.                *)
-Doubt(s) ==
+Reprobed(s) ==
   CASE s.last # "stopped" -> s
     [] s.last = "stopped" /\ s.failed -> [s EXCEPT !.waiting = <<"reprobe">> \o @]
     [] OTHER -> [s EXCEPT !.last = "unknown"]
 
-Restarted(s) == GoOn(Doubt(Interrupted(s)))
+Restarted(s) == GoOn(Reprobed(Interrupted(s)))
 
 =============================================================================

@@ -51,7 +51,7 @@ Reported(nodes) ==
   ELSE N!Merged(node[N!First(nodes)].known, Reported(nodes \ {N!First(nodes)}))
 
 (* The keepers of the term that these nodes may begin. *)
-Mandate(nodes) ==
+KeepersOf(nodes) ==
   LET withheld == {n \in nodes : node[n].moves # NoMoves}
       byVotes == N!Keepers(Reported(nodes), nodes, withheld)
       dc == N!First(nodes)
@@ -65,14 +65,14 @@ Mandate(nodes) ==
 Round(nodes, who) ==
   /\ nodes # {} /\ nodes \subseteq Running /\ who \subseteq nodes
   /\ IF who = {} THEN TRUE
-     ELSE Mandate(nodes) # N!NoKeepers /\ Cardinality(who) >= Mandate(nodes).needed
+     ELSE KeepersOf(nodes) # N!NoKeepers /\ Cardinality(who) >= KeepersOf(nodes).needed
   /\ node' = [n \in Node |->
                IF n \in nodes
                THEN [node[n] EXCEPT !.known = Reported(nodes),
                                     !.fenced = @ /\ nodes # Node,
                                     !.inStep = @ \/ (Two /\ who = Node)]
                ELSE node[n]]
-  /\ term' = [n \in Node |-> IF n \in who THEN Mandate(nodes)
+  /\ term' = [n \in Node |-> IF n \in who THEN KeepersOf(nodes)
                              ELSE IF n \in nodes THEN N!NoKeepers ELSE term[n]]
   /\ current' = current \cup who
   /\ UNCHANGED disk
@@ -148,7 +148,7 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-MayLead(nodes) == nodes # {} /\ nodes \subseteq Running /\ Mandate(nodes) # N!NoKeepers
+MayLead(nodes) == nodes # {} /\ nodes \subseteq Running /\ KeepersOf(nodes) # N!NoKeepers
 
 (* Promise 3: whoever may begin a term has every acknowledged change. *)
 LeadersHaveAll == \A nodes \in SUBSET Node : MayLead(nodes) => nodes \cap current # {}

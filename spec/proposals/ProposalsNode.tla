@@ -1,7 +1,7 @@
 ---------------------------- MODULE ProposalsNode ---------------------------
 (***************************************************************************)
 (* The queue of a controller's edits of the CIB                            *)
-(* (protocol.status.Proposals). States, events and effects have the fields *)
+(* (protocol.proposals). States, events and effects have the fields        *)
 (* of the Java records. An edit and a version of the CIB are numbers.      *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, Drafts

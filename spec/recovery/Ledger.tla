@@ -241,7 +241,7 @@ UnderWayMeansDeadline == does = <<>> => deadlines = N!Keys(N!UnderWay(node))
 
 OneWriteAtATime == [][node.writing => Effects("WriteLedger")' = {}]_vars
 
-OnlyEvidenceEndsAnEntry ==
+EntryEndsOnlyWithItsOperation ==
   [][node'.open =>
        N!UnderWay(node) \ N!UnderWay(node') \subseteq {e.intent : e \in Effects("ReportEnd")'}]_vars
 

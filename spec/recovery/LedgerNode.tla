@@ -107,7 +107,7 @@ LedgerOpened(s, recorded, reported) ==
   IN Guarded(LedgerOpenedOutcome(s), s, Taken(to, ForEach(UnderWay(to), StartDeadline)))
 
 Unsettled(s) == [s EXCEPT !.settledFor = None]
-DoubtIf(condition) == IF condition THEN <<[type |-> "ReportDoubt"]>> ELSE <<>>
+OpenClaimIf(condition) == IF condition THEN <<[type |-> "ReportOpenClaim"]>> ELSE <<>>
 AnyBecameLate(s, to) == \E c \in to.claims \ s.claims : c.arrival = "LATE"
 
 ClaimsInherited(s, e) ==
@@ -124,13 +124,13 @@ Answers(s, x, key) ==
 
 ResourceSeen(s, x, key) ==
   LET to == IF Answers(s, x, key) THEN Answered(s, x) ELSE Seen(s, x)
-  IN WhenOpen(s, Taken(Unsettled(to), DoubtIf(AnyBecameLate(s, to)) \o DoubtIf(IsRefuted(to, x))))
+  IN WhenOpen(s, Taken(Unsettled(to), OpenClaimIf(AnyBecameLate(s, to)) \o OpenClaimIf(IsRefuted(to, x))))
 
 FencingOrdered(s, n, again) == WhenOpen(s, Taken(Unsettled(Ordered(s, n, again)), <<>>))
 
 FencingConfirmed(s, n) ==
   LET to == Fenced(s, n)
-  IN WhenOpen(s, Taken(Unsettled(to), DoubtIf(AnyBecameLate(s, to) \/ \E c \in to.claims : c.node = n)))
+  IN WhenOpen(s, Taken(Unsettled(to), OpenClaimIf(AnyBecameLate(s, to) \/ \E c \in to.claims : c.node = n)))
 
 LedgerClosed(s) == WhenOpen(s, Taken(Closed, ForEach(UnderWay(s), CancelDeadline)))
 
@@ -195,7 +195,7 @@ End(step, e, ending) ==
       report == [type |-> "ReportEnd", intent |-> e, ending |-> ending]
       s == IF e.key \in Range(step.to.unsent) THEN step.to ELSE After(step.to, e, ending)
   IN Taken(IF stays THEN Put(s, [e EXCEPT !.stage = stage]) ELSE Remove(s, {e.key}),
-           step.does \o DoubtIf(AnyBecameLate(step.to, s)) \o <<CancelDeadline(e), report>>)
+           step.does \o OpenClaimIf(AnyBecameLate(step.to, s)) \o <<CancelDeadline(e), report>>)
 
 OperationEndedOutcome(s, key) ==
   IF key \notin Keys(UnderWay(s)) THEN "NOT_UNDER_WAY"

@@ -32,7 +32,7 @@ class StyleTest {
           "/admin/edits/",
           "/cib/check/Structure.java",
           "/protocol/status/TransientAttributesWriter.java",
-          "/protocol/status/WatchdogFencing.java",
+          "/protocol/status/WatchdogAttributes.java",
           "/scheduler/simulate/Watchdog.java",
           "/admin/rules/RuleCheck.java",
           "/testing/cibs/ShortXml.java");

@@ -148,7 +148,7 @@ public record LedgerBinding(
               "refusals", Tla.of(write.claims().refusals()));
       case LedgerEffect.ReportRefusal refusal ->
           Tla.record("type", type, "order", claims().of(refusal.order()));
-      case LedgerEffect.ReportDoubt _ -> Tla.record("type", type);
+      case LedgerEffect.ReportOpenClaim _ -> Tla.record("type", type);
       case LedgerEffect.SendOrder(LedgerEntry intent) ->
           Tla.record("type", type, "intent", intent(intent));
       case LedgerEffect.StartDeadline(LedgerEntry intent) ->

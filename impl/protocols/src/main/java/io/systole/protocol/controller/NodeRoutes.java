@@ -112,7 +112,7 @@ final class NodeRoutes {
       case NodesEffect.EndFencing(NodeName target, FencingTask task, boolean succeeded) -> {
         // An earlier DC's fencing of a remote node ends the action, but no claim.
         if (succeeded && task.fences() && to.state().ledger().hasClaimsOn(target)) {
-          OrderRoutes.ofLedger(to, new LedgerEffect.ReportDoubt());
+          OrderRoutes.ofLedger(to, new LedgerEffect.ReportOpenClaim());
         }
         to.planner.sendWith(facts ->
             new PlannerEvent.FencingEnded(

@@ -35,7 +35,7 @@ final class OrderRoutes {
               new StatusEvent.LedgerChanged(write.entries(), write.claims(), facts.seen()));
       case LedgerEffect.ReportRefusal(RefusedOrder order) ->
           to.emit(new ControllerEffect.Warn(order.sentence()));
-      case LedgerEffect.ReportDoubt _ ->
+      case LedgerEffect.ReportOpenClaim _ ->
           to.planner.send(
               new PlannerEvent.PlanWanted(
                   PlanDemand.Level.REFUTED, "a claim has not ended as planned"));

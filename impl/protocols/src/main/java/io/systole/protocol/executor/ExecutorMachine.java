@@ -300,7 +300,7 @@ public final class ExecutorMachine
       ManagedResource resumed =
           agentsGoOn && resource.running().filter(c -> !c.operation().canBeRepeated()).isPresent()
               ? Reprobes.await(draft, resource)
-              : Reprobes.doubt(draft, interrupted(draft, resource, atMillis), atMillis);
+              : Reprobes.reprobed(draft, interrupted(draft, resource, atMillis), atMillis);
       for (Recurrence recurrence : resumed.recurring().values()) {
         Call call = recurrence.call();
         if (!resumed.isActive(call.id())) {

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * Any other history has to stay, because the cluster relies on it: for these resources the executor
  * runs a <i>reprobe</i>, and reports its result only if that contradicts the history.
  *
- * <p>Spec: ExecutorNode!Doubt.
+ * <p>Spec: ExecutorNode!Reprobed.
  */
 final class Reprobes {
 
@@ -30,8 +30,8 @@ final class Reprobes {
 
   private Reprobes() {}
 
-  /** The resource as a new executor process may believe it. */
-  static ManagedResource doubt(ExecutorStepBuilder draft, ManagedResource resource, long atMillis) {
+  /** The resource after a restart of the executor: forgotten, or with a reprobe waiting. */
+  static ManagedResource reprobed(ExecutorStepBuilder draft, ManagedResource resource, long atMillis) {
     Optional<Entry> last = resource.history().last();
     // These two exist only in the executor, so nobody else can have started or stopped them.
     boolean internal = resource.agent().isFenceDevice() || resource.agent().isConnection();

@@ -123,7 +123,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         answers ? state.holdings().answered(sighting) : state.holdings().seen(sighting),
         sighting.resource());
     if (draft.state.holdings().isRefutedBy(sighting)) {
-      draft.effects.add(new LedgerEffect.ReportDoubt());
+      draft.effects.add(new LedgerEffect.ReportOpenClaim());
     }
     return draft.step();
   }
@@ -131,11 +131,11 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   /** Spec: LedgerNode!FencingConfirmed. */
   private static Step<LedgerState, LedgerEffect> confirmed(LedgerState state, NodeName node) {
     Holdings next = state.holdings().fenced(node);
-    boolean doubt =
+    boolean open =
         !next.claims().on(node).isEmpty()
             || next.claims().stream().anyMatch(claim -> becameLate(claim, state));
-    return doubt
-        ? Step.to(state.with(next), new LedgerEffect.ReportDoubt())
+    return open
+        ? Step.to(state.with(next), new LedgerEffect.ReportOpenClaim())
         : Step.to(state.with(next));
   }
 
@@ -331,7 +331,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
 
     void hold(Holdings next, String resource) {
       if (next.claims().ofId(resource).anyMatch(claim -> becameLate(claim, state))) {
-        effects.add(new LedgerEffect.ReportDoubt());
+        effects.add(new LedgerEffect.ReportOpenClaim());
       }
       state = state.with(next);
     }

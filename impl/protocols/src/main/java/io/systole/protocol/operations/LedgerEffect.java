@@ -17,7 +17,7 @@ public sealed interface LedgerEffect {
   record ReportRefusal(RefusedOrder order) implements LedgerEffect {}
 
   /** Plan anew: the plan takes a node for empty on which a claim stays. */
-  record ReportDoubt() implements LedgerEffect {}
+  record ReportOpenClaim() implements LedgerEffect {}
 
   /** Send the order to its performer. */
   record SendOrder(LedgerEntry intent) implements LedgerEffect {}

@@ -124,7 +124,7 @@ class LedgerLawsTest {
         case LedgerEffect.AskExecutor _,
             LedgerEffect.ReportEnd _,
             LedgerEffect.ReportRefusal _,
-            LedgerEffect.ReportDoubt _ -> {}
+            LedgerEffect.ReportOpenClaim _ -> {}
       }
     }
 

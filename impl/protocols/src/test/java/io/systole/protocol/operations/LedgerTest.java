@@ -213,7 +213,7 @@ class LedgerTest {
     "migrate_to, LOST, remote, LOST",
     "start, DONE, remote, DONE"
   })
-  void aFencingEndsTheDoubtAboutItsNode(
+  void aFencingEndsTheOpenClaimsOfItsNode(
       String operation, LedgerEntry.Stage before, String target, String after) {
     take(opened(intent(1, call("a", operation, REMOTE)).at(before)));
     assertEffects(new LedgerEvent.NodeFenced(new NodeName(target)));
