@@ -2,6 +2,7 @@ package io.systole.protocol.executor;
 
 import com.google.common.collect.Comparators;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import java.util.Locale;
 
 /**
@@ -37,11 +38,13 @@ public enum LocalClaim {
     if (entry.showsStopped() || order.agent().isFenceDevice() || order.agent().isConnection()) {
       return NONE;
     }
-    return switch (order.operation().task()) {
-      case MONITOR -> afterMonitor(entry);
-      case DEMOTE -> isSuccess(entry.outcome()) ? Comparators.min(this, STARTED) : this;
-      default -> this;
-    };
+    Task task = order.operation().task();
+    if (task == Task.MONITOR) {
+      return afterMonitor(entry);
+    }
+    return task == Task.DEMOTE && isSuccess(entry.outcome())
+        ? Comparators.min(this, STARTED)
+        : this;
   }
 
   /** Only a probe lowers a claim. A monitor that fails may have found the resource. */

@@ -44,11 +44,9 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
    */
   public boolean endsRecurring(boolean ofConnection) {
     return !isRecurring()
-        && switch (task()) {
-          case STOP, PROMOTE, DEMOTE -> true;
-          case MIGRATE_TO -> !ofConnection;
-          default -> false;
-        };
+        && (task().takesDown()
+            || task() == Task.PROMOTE
+            || (task() == Task.MIGRATE_TO && !ofConnection));
   }
 
   /** Whether the resource runs with the parameters of this operation from now on. */

@@ -4,6 +4,7 @@ import com.google.common.primitives.Longs;
 import io.systole.cib.FailCountKey;
 import io.systole.kernel.Draft;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import java.util.Optional;
 
 /**
@@ -48,14 +49,14 @@ final class FailureCounter {
   }
 
   private static Optional<String> increment(OperationResult failure, ResultFacts facts) {
-    if (failure.intervalMillis() > 0) {
+    Task task = failure.task();
+    if (failure.intervalMillis() > 0 || task == Task.PROMOTE || task == Task.DEMOTE) {
       return Optional.of("value++");
     }
-    return switch (failure.task()) {
-      case START -> Optional.of(facts.fatalStart() ? INFINITY : "value++");
-      case STOP -> Optional.of(facts.fatalStop() ? INFINITY : "value++");
-      case PROMOTE, DEMOTE -> Optional.of("value++");
-      default -> Optional.empty();
-    };
+    if (task != Task.START && task != Task.STOP) {
+      return Optional.empty();
+    }
+    boolean fatal = task == Task.START ? facts.fatalStart() : facts.fatalStop();
+    return Optional.of(fatal ? INFINITY : "value++");
   }
 }

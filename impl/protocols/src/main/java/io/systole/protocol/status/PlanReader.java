@@ -17,6 +17,7 @@ import io.systole.cib.options.OptionValues;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.protocol.planning.PlannedAction;
@@ -96,13 +97,19 @@ public record PlanReader(
     // The cluster's own actions are about the node, whoever could reach it.
     NodeName node = action.node().or(action::performer).orElseThrow();
     String resource = action.element().child("primitive").map(Element::id).orElse("");
-    return switch (action.task()) {
-      case FENCE -> new PlanTask.Fence(node, fencing(action));
-      case SHUTDOWN -> new PlanTask.Shutdown(node);
-      case CLEAR_FAIL_COUNT -> new PlanTask.ClearFailures(node, resource);
-      case DELETE_HISTORY -> new PlanTask.ForgetResource(node, resource);
-      default -> new PlanTask.Unrunnable();
-    };
+    Task task = action.task();
+    if (task == Task.FENCE) {
+      return new PlanTask.Fence(node, fencing(action));
+    }
+    if (task == Task.SHUTDOWN) {
+      return new PlanTask.Shutdown(node);
+    }
+    if (task == Task.CLEAR_FAIL_COUNT) {
+      return new PlanTask.ClearFailures(node, resource);
+    }
+    return task == Task.DELETE_HISTORY
+        ? new PlanTask.ForgetResource(node, resource)
+        : new PlanTask.Unrunnable();
   }
 
   private PlanTask point(GraphAction action) {

@@ -60,24 +60,24 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
     Element state = state(node.get());
     Element up =
         state.with("in_ccm", "true").with("node_fenced", "0").with(HOST, ids.self().value());
-    return switch (new OperationRecord(done.get()).task()) {
+    Task task = new OperationRecord(done.get()).task();
+    if (task == Task.START) {
       // Anything may have happened on the node, so each resource is probed again.
-      case START ->
-          ImmutableList.<CibEdit>builder()
-              .add(modify(up.with(STARTED_BY, done.get().attribute("transition-key", ""))))
-              .add(HistoryEdits.dropAll(state.id()))
-              .addAll(unprobed(node.get()))
-              .addAll(claims(node.get(), result))
-              .build();
-      case MIGRATE_FROM ->
-          ImmutableList.<CibEdit>builder()
-              .add(modify(up))
-              .addAll(ceased(node.get()))
-              .addAll(claims(node.get(), result))
-              .build();
-      case STOP -> disconnected(node.get(), effects);
-      default -> ImmutableList.of();
-    };
+      return ImmutableList.<CibEdit>builder()
+          .add(modify(up.with(STARTED_BY, done.get().attribute("transition-key", ""))))
+          .add(HistoryEdits.dropAll(state.id()))
+          .addAll(unprobed(node.get()))
+          .addAll(claims(node.get(), result))
+          .build();
+    }
+    if (task == Task.MIGRATE_FROM) {
+      return ImmutableList.<CibEdit>builder()
+          .add(modify(up))
+          .addAll(ceased(node.get()))
+          .addAll(claims(node.get(), result))
+          .build();
+    }
+    return task == Task.STOP ? disconnected(node.get(), effects) : ImmutableList.of();
   }
 
   /**

@@ -9,6 +9,7 @@ import io.systole.cib.CibSection;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;
@@ -126,11 +127,10 @@ final class StoppedResources {
 
   private static boolean showsStopped(Element entry) {
     String result = entry.attribute("rc-code", "");
-    return switch (new OperationRecord(entry).task()) {
-      case STOP -> result.equals("0");
-      case MONITOR -> NOTHING_FOUND.contains(result);
-      default -> false;
-    };
+    Task task = new OperationRecord(entry).task();
+    return task == Task.STOP
+        ? result.equals("0")
+        : task == Task.MONITOR && NOTHING_FOUND.contains(result);
   }
 
   private static boolean isChanging(OperationRecord entry) {
