@@ -2,7 +2,7 @@ package io.systole.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.cluster.Packing;
+import io.systole.cluster.MessageCompression;
 import io.systole.ipc.Zstandard;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -42,8 +42,9 @@ final class TemporaryFolderTest {
     private Compress() {}
 
     public static void main(String[] args) {
-      byte[] plain = new byte[Packing.LEAST_BYTES];
-      byte[] _ = args[0].equals("ipc") ? Zstandard.shared().pack(plain) : Packing.pack(plain);
+      byte[] plain = new byte[MessageCompression.LEAST_BYTES];
+      byte[] _ =
+          args[0].equals("ipc") ? Zstandard.shared().pack(plain) : MessageCompression.pack(plain);
     }
   }
 }

@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may know whom, and what a core may do. Each rule is also seen to fail. */
 class ArchitectureTest {
@@ -202,10 +204,35 @@ class ArchitectureTest {
     rule.check(HOUSE_CLASSES);
   }
 
-  /** The controller's machines know each other's types in one direction only. */
   @Test
-  void theProtocolsHaveNoCycles() {
-    slices().matching(HOUSE + ".protocol.(*)..").should().beFreeOfCycles().check(HOUSE_CLASSES);
+  void noPackagesFormACycle() {
+    slices().matching(HOUSE + ".(**)").should().beFreeOfCycles().check(HOUSE_CLASSES);
+  }
+
+  /** A service hides a dependency from the imports, so the architecture has to name each one. */
+  @Test
+  void theArchitectureNamesEachLoaderOfAService() throws IOException {
+    String page = Files.readString(Path.of("..", "ARCHITECTURE.md"));
+    Set<String> loaders = new TreeSet<>();
+    for (JavaClass type : HOUSE_CLASSES) {
+      if (type.getMethodCallsFromSelf().stream()
+          .anyMatch(call -> call.getTargetOwner().isEquivalentTo(ServiceLoader.class))) {
+        loaders.add(type.getSimpleName());
+      }
+    }
+    assertEquals(Set.of("CibQuestions", "CommandHost", "CommandTable"), loaders);
+    loaders.forEach(name -> assertTrue(page.contains("`" + name + "`"), name));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "daemons.supervisor.WatchdogRules",
+        "cluster.group.GroupsState",
+        "cluster.ring.RingGroup"
+      })
+  void aMachineOutsideTheCoreModulesIsCheckedToo(String name) {
+    assertTrue(Rules.usedByMachines(HOUSE_CLASSES).test(HOUSE_CLASSES.get(HOUSE + "." + name)));
   }
 
   @Test

@@ -8,7 +8,7 @@ public final class AgentRun {
 
   private final CompletableFuture<AgentResult> result;
   private final Runnable cancel;
-  private final Optional<Pauses> pauses;
+  private final Optional<AgentTimeoutPauses> pauses;
 
   /** A run whose result never completes exceptionally. */
   public AgentRun(CompletableFuture<AgentResult> result, Runnable cancel) {
@@ -16,14 +16,15 @@ public final class AgentRun {
   }
 
   /** A run whose timeout is extended by the length of its {@code pauses}. */
-  public AgentRun(CompletableFuture<AgentResult> result, Runnable cancel, Optional<Pauses> pauses) {
+  public AgentRun(
+      CompletableFuture<AgentResult> result, Runnable cancel, Optional<AgentTimeoutPauses> pauses) {
     this.result = result;
     this.cancel = cancel;
     this.pauses = pauses;
   }
 
   /** Empty if the timeout cannot be paused. */
-  public Optional<Pauses> pauses() {
+  public Optional<AgentTimeoutPauses> pauses() {
     return pauses;
   }
 

@@ -9,13 +9,13 @@ public final class CommandRun {
 
   private final CompletableFuture<CommandResult> result = new CompletableFuture<>();
   private final ProcessGroups groups;
-  private final Pauses pauses;
+  private final AgentTimeoutPauses pauses;
   private boolean cancelled;
   private @Nullable Process process;
 
   CommandRun(ProcessGroups groups, LongSupplier nanos) {
     this.groups = groups;
-    this.pauses = new Pauses(nanos);
+    this.pauses = new AgentTimeoutPauses(nanos);
   }
 
   /** Completes when the command has ended; never exceptionally. */
@@ -31,7 +31,7 @@ public final class CommandRun {
     }
   }
 
-  Pauses pauses() {
+  AgentTimeoutPauses pauses() {
     return pauses;
   }
 

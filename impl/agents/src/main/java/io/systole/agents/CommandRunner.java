@@ -133,7 +133,7 @@ public final class CommandRunner {
         InputStream errors = process.getErrorStream()) {
       give(process, command.input());
       int kept = command.limits().keptBytes();
-      return new Watch(process, started, new Tail(output, kept), new Tail(errors, kept))
+      return new Watch(process, started, new OutputTail(output, kept), new OutputTail(errors, kept))
           .until(command, run);
     } finally {
       if (process.isAlive()) {
@@ -144,7 +144,7 @@ public final class CommandRunner {
   }
 
   private static ImmutableList<String> ordinary(ImmutableList<String> argv) throws IOException {
-    return ImmutableList.<String>builder().addAll(OrdinaryStanding.prefix()).addAll(argv).build();
+    return ImmutableList.<String>builder().addAll(ProcessLimitsReset.prefix()).addAll(argv).build();
   }
 
   private static Map<String, String> environment(Command command) {
@@ -199,10 +199,10 @@ public final class CommandRunner {
 
     private final Process process;
     private final long started;
-    private final Tail output;
-    private final Tail errors;
+    private final OutputTail output;
+    private final OutputTail errors;
 
-    Watch(Process process, long started, Tail output, Tail errors) {
+    Watch(Process process, long started, OutputTail output, OutputTail errors) {
       this.process = process;
       this.started = started;
       this.output = output;
@@ -211,7 +211,7 @@ public final class CommandRunner {
 
     CommandResult until(Command command, CommandRun run) throws IOException, InterruptedException {
       Duration timeout = command.limits().timeout();
-      Aftercare care = new Aftercare(command, process.pid(), groups);
+      FailureCleanup care = new FailureCleanup(command, process.pid(), groups);
       // A configured timeout may overflow a long of nanoseconds.
       long deadline = started + Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 2);
       long look = Math.min(FIRST_LOOK_NANOS, deadline - started);

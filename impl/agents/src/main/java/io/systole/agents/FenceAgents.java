@@ -198,7 +198,7 @@ public final class FenceAgents {
                     device.id())));
       }
     }
-    Attempts attempts = new Attempts(call, program.get(), this::command, commands);
+    FenceRetries attempts = new FenceRetries(call, program.get(), this::command, commands);
     return new AgentRun(attempts.begin(), attempts::cancel);
   }
 

@@ -22,7 +22,10 @@ final class InheritedVariables {
   /** Variables that have an inherited prefix, but apply to this process only. */
   private static final ImmutableSet<String> FOR_DAEMONS =
       ImmutableSet.of(
-          OrdinaryStanding.OPEN_FILES, OrdinaryStanding.CORE_BYTES, MemoryLock.VARIABLE, OF_UNIT);
+          ProcessLimitsReset.OPEN_FILES,
+          ProcessLimitsReset.CORE_BYTES,
+          MemoryLock.VARIABLE,
+          OF_UNIT);
 
   private InheritedVariables() {}
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.agents.watch.MachineWatcher;
-import io.systole.agents.watch.StartTimes;
+import io.systole.agents.watch.OperationTimeSpans;
 import io.systole.agents.watch.Watcher;
 import io.systole.kernel.AgentName;
 import java.io.IOException;
@@ -66,7 +66,8 @@ final class ProcessWatchTest {
   void aProcessOfAnotherManagerIsFoundByItsEnvironmentAlone() throws Exception {
     ProcessHandle plain = run("start", "sleep 600");
     ProcessHandle _ = run("promote", "env -i sleep 601");
-    new MachineWatcher(runner()::unit, new StartTimes(folder.resolve("none"), LOG), folder, LOG)
+    new MachineWatcher(
+            runner()::unit, new OperationTimeSpans(folder.resolve("none"), LOG), folder, LOG)
         .watch(resource, AGENT, news);
     assertTrue(news.next().matches("watching " + named(plain) + "\\(\\w+\\)"));
   }
@@ -136,8 +137,8 @@ final class ProcessWatchTest {
     return new MachineWatcher(runner()::unit, starts(), folder.resolve("bus"), LOG);
   }
 
-  private StartTimes starts() {
-    return new StartTimes(folder.resolve("starts"), LOG);
+  private OperationTimeSpans starts() {
+    return new OperationTimeSpans(folder.resolve("starts"), LOG);
   }
 
   private AgentRunner runner() {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.agents.watch.MachineWatcher;
-import io.systole.agents.watch.StartTimes;
+import io.systole.agents.watch.OperationTimeSpans;
 import io.systole.agents.watch.Watcher;
 import io.systole.kernel.AgentName;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ final class UnitWatchTest {
     watcher =
         new MachineWatcher(
             new AgentRunner(AgentSettings.standard(folder))::unit,
-            new StartTimes(folder, LOG),
+            new OperationTimeSpans(folder, LOG),
             folder.resolve("bus"),
             LOG);
     watch("web");

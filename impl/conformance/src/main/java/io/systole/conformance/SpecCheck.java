@@ -19,7 +19,7 @@ import io.systole.kernel.Cause;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.Trace;
-import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.CanonicalJson;
 import io.systole.kernel.trace.Json;
 import io.systole.kernel.trace.JsonException;
 import io.systole.kernel.trace.TraceHeader;
@@ -92,7 +92,7 @@ public final class SpecCheck {
     ImmutableList.Builder<TraceValidator.Question> questions = ImmutableList.builder();
     for (String text : lines.subList(1, lines.size())) {
       Json.Members line = ValueReader.members(Json.parse(text));
-      Trace.TracedStep step = check.read(protocol, Canonical.json(line.get("node")), line);
+      Trace.TracedStep step = check.read(protocol, CanonicalJson.json(line.get("node")), line);
       questions.add(TraceValidator.question(check.form(protocol, step).orElseThrow(), step));
     }
     return questions.build();
@@ -109,7 +109,7 @@ public final class SpecCheck {
                 instanceof Json.Text(String all)
             ? Splitter.on(' ').omitEmptyStrings().splitToStream(all)
             : ValueReader.items(header.get("nodes")).stream()
-                .map(node -> Canonical.json(node).replace("\"", ""));
+                .map(node -> CanonicalJson.json(node).replace("\"", ""));
     return ImmutableSortedSet.copyOf(names.filter(NodeName::isValid).map(NodeName::new).toList());
   }
 
@@ -120,8 +120,8 @@ public final class SpecCheck {
   }
 
   void step(Protocol protocol, long number, Json.Members line) {
-    String who = Canonical.json(line.get("node")) + " " + protocol.word();
-    String where = who.replace("\"", "") + " " + Canonical.json(line.get("action")) + ": ";
+    String who = CanonicalJson.json(line.get("node")) + " " + protocol.word();
+    String where = who.replace("\"", "") + " " + CanonicalJson.json(line.get("action")) + ": ";
     List<String> differences;
     try {
       differences = differences(protocol, read(protocol, who, line));
@@ -136,7 +136,7 @@ public final class SpecCheck {
   }
 
   private Trace.TracedStep read(Protocol protocol, String who, Json.Members line) {
-    String life = who + Canonical.json(line.get("incarnation"));
+    String life = who + CanonicalJson.json(line.get("incarnation"));
     Object post = values.read(line.get("state"), protocol.states());
     Object before = states.put(life, post);
     return new Trace.TracedStep(

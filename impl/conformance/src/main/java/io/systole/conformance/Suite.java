@@ -3,7 +3,7 @@ package io.systole.conformance;
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.CanonicalJson;
 import io.systole.kernel.trace.Json;
 import io.systole.kernel.trace.JsonException;
 import java.io.BufferedReader;
@@ -94,7 +94,7 @@ public final class Suite {
 
   private Json.Members ask(Object event) throws IOException, JsonException {
     String line =
-        exchange(Canonical.json(event))
+        exchange(CanonicalJson.json(event))
             .orElseThrow(() ->
                 new IOException(
                     "it has ended, or has not written a line within "

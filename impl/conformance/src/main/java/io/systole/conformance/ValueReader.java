@@ -13,7 +13,7 @@ import io.systole.cib.edit.CibEdit;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OmittedIfEmpty;
-import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.CanonicalJson;
 import io.systole.kernel.trace.Json;
 import io.systole.protocol.fencing.FenceDevice;
 import io.systole.protocol.fencing.FencingEvent;
@@ -47,8 +47,8 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * Reads the values of a trace back into records: the reverse of {@link Canonical}. A trace has only
- * the version and the digests of a CIB, so a CIB is read as a stand-in.
+ * Reads the values of a trace back into records: the reverse of {@link CanonicalJson}. A trace has
+ * only the version and the digests of a CIB, so a CIB is read as a stand-in.
  */
 final class ValueReader {
 
@@ -275,6 +275,6 @@ final class ValueReader {
 
   private static IllegalArgumentException wrong(Json json, String wanted) {
     return new IllegalArgumentException(
-        Ascii.truncate(Canonical.json(json), 80, "...") + " is no " + wanted);
+        Ascii.truncate(CanonicalJson.json(json), 80, "...") + " is no " + wanted);
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
-import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.CanonicalJson;
 import io.systole.kernel.trace.Json;
 import io.systole.kernel.trace.JsonException;
 import java.io.IOException;
@@ -26,7 +26,7 @@ class ValueReaderTest {
     String example = Specifications.text("suite/" + protocol.word() + "/good.ndjson");
     for (String line : example.lines().skip(1).limit(80).toList()) {
       Json state = ValueReader.members(Json.parse(line)).get("state");
-      assertEquals(state, Json.parse(Canonical.json(reader.read(state, protocol.states()))));
+      assertEquals(state, Json.parse(CanonicalJson.json(reader.read(state, protocol.states()))));
     }
   }
 

@@ -25,7 +25,7 @@ import io.systole.console.web.LoginRoutes;
 import io.systole.console.web.Route;
 import io.systole.console.web.Site;
 import io.systole.console.web.StaticFiles;
-import io.systole.ipc.Access;
+import io.systole.ipc.AccessPolicy;
 import io.systole.ipc.IpcServer;
 import io.systole.node.access.RemoteAccounts;
 import io.systole.node.config.NodeConfiguration;
@@ -129,7 +129,7 @@ public final class Console implements AutoCloseable {
     Port port = Port.open(settings);
     Logins logins =
         new Logins(
-            LocalUsers.of(Access.ownerAndRoot()),
+            LocalUsers.of(AccessPolicy.ownerAndRoot()),
             Optional.empty(),
             Optional.empty(),
             System::nanoTime);
@@ -145,7 +145,7 @@ public final class Console implements AutoCloseable {
     Tokens tokens = new Tokens(node.state().resolve("console-tokens.xml"));
     Logins logins =
         new Logins(
-            LocalUsers.of(new Access(Access.ownerAndRoot().owner(), node.group())),
+            LocalUsers.of(new AccessPolicy(AccessPolicy.ownerAndRoot().owner(), node.group())),
             node.remote().map(remote -> new RemoteAccounts(remote.accounts())),
             Optional.of(tokens),
             System::nanoTime);

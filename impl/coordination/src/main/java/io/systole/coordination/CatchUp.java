@@ -1,8 +1,8 @@
 package io.systole.coordination;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEvent;
 import io.systole.coordination.store.ImageReader;
 import io.systole.coordination.wire.ReplicaWire.Fetch;
@@ -85,6 +85,6 @@ final class CatchUp {
       image = Optional.of(new Image(sender, supply.getImage(), next));
     }
     return next.store()
-        .map(store -> new StoreEvent.ImageFetched(new Copy(supply.getImage(), store)));
+        .map(store -> new StoreEvent.ImageFetched(new StoreCopy(supply.getImage(), store)));
   }
 }

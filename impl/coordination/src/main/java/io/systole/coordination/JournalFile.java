@@ -2,7 +2,7 @@ package io.systole.coordination;
 
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.store.ImageParts;
 import io.systole.coordination.wire.ReplicaWire.Checkpoint;
 import io.systole.coordination.wire.ReplicaWire.JournalRecord;
@@ -83,7 +83,7 @@ final class JournalFile implements AutoCloseable {
   }
 
   /** Writes a copy of the store into the empty file, and returns when it is on the disk. */
-  void begin(Copy copy) throws IOException {
+  void begin(StoreCopy copy) throws IOException {
     write(FORMAT.concat(ByteString.copyFrom(seal(0))).asReadOnlyByteBuffer());
     for (ImagePart part : ImageParts.all(copy.store())) {
       write(Frames.of(part));

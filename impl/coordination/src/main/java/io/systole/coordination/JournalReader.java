@@ -3,7 +3,7 @@ package io.systole.coordination;
 import com.google.common.io.CountingInputStream;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.store.ImageReader;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.ReplicaWire.JournalFrame;
@@ -29,7 +29,7 @@ final class JournalReader {
 
   private final Path file;
   private final CountingInputStream in;
-  private Optional<Copy> copy = Optional.empty();
+  private Optional<StoreCopy> copy = Optional.empty();
   private long length;
   private long commands;
 
@@ -40,7 +40,7 @@ final class JournalReader {
    * @param commands the number of commands that follow the image
    * @param current whether the file has the current format
    */
-  record Contents(Copy copy, long length, long commands, boolean current) {}
+  record Contents(StoreCopy copy, long length, long commands, boolean current) {}
 
   private JournalReader(Path file, InputStream in) {
     this.file = file;
@@ -73,7 +73,7 @@ final class JournalReader {
   private void readSealed() throws IOException {
     long sealed =
         JournalFile.sealed(in.readNBytes(JournalFile.SEAL_BYTES)).orElseThrow(this::damaged);
-    Copy start = new Copy(Position.getDefaultInstance(), readImage());
+    StoreCopy start = new StoreCopy(Position.getDefaultInstance(), readImage());
     while (Frames.read(in) instanceof Frames.Read.Whole(ByteString content)) {
       start = apply(start, JournalRecord.parseFrom(content));
     }
@@ -103,7 +103,7 @@ final class JournalReader {
     Frames.Read frame = Frames.read(in);
     for (; frame instanceof Frames.Read.Whole(ByteString content); frame = Frames.read(in)) {
       for (JournalRecord record : JournalFrame.parseFrom(content).getRecordsList()) {
-        Copy _ = apply(copy.orElse(Copy.EMPTY), record);
+        StoreCopy _ = apply(copy.orElse(StoreCopy.EMPTY), record);
       }
     }
     boolean torn =
@@ -128,8 +128,8 @@ final class JournalReader {
     }
   }
 
-  private Copy apply(Copy before, JournalRecord record) {
-    Copy after = before.after(record, (_, _) -> {});
+  private StoreCopy apply(StoreCopy before, JournalRecord record) {
+    StoreCopy after = before.after(record, (_, _) -> {});
     copy = Optional.of(after);
     commands += record.getEntry().getCommandsCount();
     length = in.getCount();

@@ -1,7 +1,7 @@
 package io.systole.coordination;
 
 import com.google.common.base.Throwables;
-import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.StoreCopy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ final class JournalRewrite {
   private final CompletableFuture<Long> covered;
 
   /** Starts the rewrite. {@code copy} must be the state at the current end of the old file. */
-  JournalRewrite(JournalFile old, Path path, Copy copy, Executor aside) throws IOException {
+  JournalRewrite(JournalFile old, Path path, StoreCopy copy, Executor aside) throws IOException {
     this.old = old;
     this.path = path;
     this.fresh = JournalFile.create(path);
@@ -61,7 +61,7 @@ final class JournalRewrite {
     Files.deleteIfExists(path);
   }
 
-  private long write(Copy copy, long start) {
+  private long write(StoreCopy copy, long start) {
     try {
       fresh.begin(copy);
       long copied = start;

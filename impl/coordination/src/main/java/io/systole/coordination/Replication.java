@@ -3,13 +3,13 @@ package io.systole.coordination;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.coordination.replica.ConfirmationMachine;
-import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.Positions;
 import io.systole.coordination.replica.ReadinessEffect;
 import io.systole.coordination.replica.ReadinessEvent;
 import io.systole.coordination.replica.ReadinessMachine;
 import io.systole.coordination.replica.ReadinessState;
 import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreEvent;
 import io.systole.coordination.replica.StoreReplica;
@@ -35,13 +35,13 @@ import java.util.Set;
 
 /** Drives the state machines of a replica: routes messages, starts rounds, and catches up. */
 final class Replication {
-  private static final ReadinessMachine READINESS = new ReadinessMachine(Roster.SILENCE);
+  private static final ReadinessMachine READINESS = new ReadinessMachine(PeerTracker.SILENCE);
 
   private final StoreReplica machine;
   private final StoreServer.World world;
   private final Listener listener;
-  private final Roster roster;
-  private final CopySource source = new CopySource();
+  private final PeerTracker roster;
+  private final CatchUpSource source = new CatchUpSource();
   private final CatchUp catchUp = new CatchUp();
   private final Deque<ReplicaMessage> ownMessages = new ArrayDeque<>();
   private final ConfirmationMachine confirmations;
@@ -66,10 +66,10 @@ final class Replication {
 
   Replication(StoreReplica machine, Listing listing, StoreServer.World world, Listener listener) {
     this.machine = machine;
-    this.state = ReplicaState.of(Copy.EMPTY, listing);
+    this.state = ReplicaState.of(StoreCopy.EMPTY, listing);
     this.world = world;
     this.listener = listener;
-    this.roster = new Roster(machine.self());
+    this.roster = new PeerTracker(machine.self());
     this.confirmations = new ConfirmationMachine(machine.self());
   }
 
@@ -77,11 +77,11 @@ final class Replication {
     return state;
   }
 
-  Outlook outlook() {
-    return new Outlook(machine, state, roster, heartbeat(), world.now());
+  ReplicaAssessment outlook() {
+    return new ReplicaAssessment(machine, state, roster, heartbeat(), world.now());
   }
 
-  void reset(Copy copy) {
+  void reset(StoreCopy copy) {
     state = ReplicaState.of(copy, state.listing());
     roster.clear();
     source.restart(copy.position());

@@ -1,6 +1,6 @@
 package io.systole.coordination;
 
-import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.wire.ReplicaWire.JournalRecord;
 import io.systole.coordination.wire.StoreWire.StoreCommand;
@@ -35,32 +35,32 @@ public final class StoreJournal implements AutoCloseable {
   private Optional<JournalRewrite> rewriting = Optional.empty();
 
   /** A journal that is open for appending, and the copy that was read from it. */
-  public record Opened(StoreJournal journal, Copy copy) {}
+  public record Opened(StoreJournal journal, StoreCopy copy) {}
 
   /** A journal that has lost records which were on the disk. They may have been acknowledged. */
   public static final class Damaged extends IOException {
     private static final long serialVersionUID = 1L;
 
-    private final transient Optional<Copy> readable;
+    private final transient Optional<StoreCopy> readable;
 
-    Damaged(Path file, long wholeBytes, Optional<Copy> readable) {
+    Damaged(Path file, long wholeBytes, Optional<StoreCopy> readable) {
       super(file + " is damaged after byte " + wholeBytes);
       this.readable = readable;
     }
 
     /** The copy before the damage, which may be old. Empty if the image is damaged. */
-    public Optional<Copy> readable() {
+    public Optional<StoreCopy> readable() {
       return readable;
     }
   }
 
   /** Creates a journal that contains {@code copy}, replacing any existing file. */
-  public StoreJournal(Path file, Copy copy) throws IOException {
+  public StoreJournal(Path file, StoreCopy copy) throws IOException {
     this(file, copy, StoreJournal::inNewThread);
   }
 
   /** Creates a journal with {@code copy}. {@code aside} writes new files and closes old files. */
-  StoreJournal(Path file, Copy copy, Executor aside) throws IOException {
+  StoreJournal(Path file, StoreCopy copy, Executor aside) throws IOException {
     this(file, write(file, copy), aside);
   }
 
@@ -78,7 +78,7 @@ public final class StoreJournal implements AutoCloseable {
    */
   public static Opened open(Path file) throws IOException {
     if (Files.notExists(file)) {
-      return new Opened(new StoreJournal(file, Copy.EMPTY), Copy.EMPTY);
+      return new Opened(new StoreJournal(file, StoreCopy.EMPTY), StoreCopy.EMPTY);
     }
     JournalReader.Contents found = JournalReader.read(file);
     if (!found.current()) {
@@ -96,8 +96,8 @@ public final class StoreJournal implements AutoCloseable {
    *
    * @throws Damaged if records are lost
    */
-  public static Copy read(Path file) throws IOException {
-    return Files.notExists(file) ? Copy.EMPTY : JournalReader.read(file).copy();
+  public static StoreCopy read(Path file) throws IOException {
+    return Files.notExists(file) ? StoreCopy.EMPTY : JournalReader.read(file).copy();
   }
 
   /** Appends the records that change the store, and returns when they are on the disk. */
@@ -114,7 +114,7 @@ public final class StoreJournal implements AutoCloseable {
    *
    * @param copy the state after these records
    */
-  public void append(List<JournalRecord> records, Copy copy) throws IOException {
+  public void append(List<JournalRecord> records, StoreCopy copy) throws IOException {
     if (rewriting.filter(JournalRewrite::isReady).isPresent()) {
       finishRewriting(rewriting.get());
     }
@@ -128,7 +128,7 @@ public final class StoreJournal implements AutoCloseable {
   }
 
   /** Replaces the whole journal by {@code copy}. It blocks for longer the larger the copy is. */
-  public void replace(Copy copy) throws IOException {
+  public void replace(StoreCopy copy) throws IOException {
     abandonRewriting();
     use(write(file, copy));
     commands = 0;
@@ -180,7 +180,7 @@ public final class StoreJournal implements AutoCloseable {
     });
   }
 
-  private static JournalFile write(Path file, Copy copy) throws IOException {
+  private static JournalFile write(Path file, StoreCopy copy) throws IOException {
     Path _ = PrivateFiles.folder(Objects.requireNonNull(file.getParent()));
     JournalFile fresh = JournalFile.create(unfinished(file));
     try {

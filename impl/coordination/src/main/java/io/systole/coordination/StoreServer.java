@@ -4,9 +4,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
-import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.Positions;
 import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreEvent;
 import io.systole.coordination.replica.StoreReplica;
@@ -49,7 +49,7 @@ public final class StoreServer {
   private final StoreReplica machine;
   private final World world;
   private final Replication replication;
-  private final Eras eras;
+  private final StoreRecovery eras;
   private final LeaseClock leases = new LeaseClock();
   private final WriteQueue writes = new WriteQueue();
   private final ReadQueue reads = new ReadQueue();
@@ -101,11 +101,11 @@ public final class StoreServer {
     this.machine = machine;
     this.world = world;
     this.replication = new Replication(machine, listing, world, new Progress());
-    this.eras = new Eras(replication, world);
+    this.eras = new StoreRecovery(replication, world);
   }
 
   /** Resets the state to that of a new process. Call it before the node joins the group. */
-  public void reset(Copy copy) {
+  public void reset(StoreCopy copy) {
     outBecause = Optional.empty();
     forget(copy);
   }
@@ -200,7 +200,7 @@ public final class StoreServer {
    * process has only its journal, whose last writes may not have been acknowledged.
    */
   public CompletableFuture<Applied> readOwnCopy() {
-    Copy copy = state().copy();
+    StoreCopy copy = state().copy();
     return hasServed || copy.position().getTerm() > 0
         ? CompletableFuture.completedFuture(Applied.to(hasServed ? committed : copy.store()))
         : read(true);
@@ -232,7 +232,7 @@ public final class StoreServer {
 
   /** The store's condition as this replica sees it. The call is cheap enough for each tick. */
   public StoreCondition condition() {
-    Outlook outlook = replication.outlook();
+    ReplicaAssessment outlook = replication.outlook();
     Optional<StoreCondition.Waiting> waiting = waiting(outlook);
     return new StoreCondition(
         waiting,
@@ -287,7 +287,7 @@ public final class StoreServer {
     return leases.left(lease, world.now());
   }
 
-  private void forget(Copy copy) {
+  private void forget(StoreCopy copy) {
     commits.clear();
     replication.reset(copy);
     judge();
@@ -357,7 +357,7 @@ public final class StoreServer {
     }
   }
 
-  private Optional<StoreCondition.Waiting> waiting(Outlook outlook) {
+  private Optional<StoreCondition.Waiting> waiting(ReplicaAssessment outlook) {
     return outlook
         .reason()
         .map(reason ->

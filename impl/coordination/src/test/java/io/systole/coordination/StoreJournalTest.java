@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.wire.EtcdWire.PutRequest;
 import io.systole.coordination.wire.EtcdWire.RequestOp;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StoreJournalTest {
   @TempDir Path folder;
 
-  private static StoreEffect.Save put(Copy before, int bytes) {
+  private static StoreEffect.Save put(StoreCopy before, int bytes) {
     PutRequest.Builder put =
         PutRequest.newBuilder()
             .setKey(ByteString.copyFromUtf8("key"))
@@ -54,9 +54,9 @@ class StoreJournalTest {
   }
 
   /** The copy by the size of the file. */
-  private NavigableMap<Long, Copy> write(int count, int bytes) throws IOException {
-    NavigableMap<Long, Copy> copies = new TreeMap<>();
-    Copy copy = Copy.EMPTY;
+  private NavigableMap<Long, StoreCopy> write(int count, int bytes) throws IOException {
+    NavigableMap<Long, StoreCopy> copies = new TreeMap<>();
+    StoreCopy copy = StoreCopy.EMPTY;
     try (StoreJournal journal = new StoreJournal(file(), copy)) {
       for (int i = 0; i < count; i++) {
         StoreEffect.Save save = put(copy, bytes);
@@ -74,7 +74,7 @@ class StoreJournalTest {
 
   @Test
   void aTornEndLosesOnlyItsOwnFrameAndIsRemoved() throws IOException {
-    Copy before = write(2, 5).lastEntry().getValue();
+    StoreCopy before = write(2, 5).lastEntry().getValue();
     byte[] sealed = Files.readAllBytes(file());
     StoreEffect.Save next = put(before, 5);
     byte[] frame = Frames.of(next.record()).array();
@@ -95,7 +95,7 @@ class StoreJournalTest {
 
   @Test
   void everyChangedOrMissingByteIsNoticed() throws IOException {
-    NavigableMap<Long, Copy> copies = write(3, 5);
+    NavigableMap<Long, StoreCopy> copies = write(3, 5);
     byte[] whole = Files.readAllBytes(file());
     for (int at = 0; at < whole.length; at++) {
       byte[] changed = whole.clone();
@@ -123,7 +123,7 @@ class StoreJournalTest {
   @Test
   void writesGoOnWhileTheFileIsWrittenAnew() throws IOException {
     Deque<Runnable> aside = new ArrayDeque<>();
-    Copy copy = Copy.EMPTY;
+    StoreCopy copy = StoreCopy.EMPTY;
     try (StoreJournal journal = new StoreJournal(file(), copy, aside::add)) {
       for (int i = 0; i < 20; i++) {
         copy = append(journal, copy, 1 << 20);
@@ -141,19 +141,20 @@ class StoreJournalTest {
   @Test
   void aReplacedCopyEndsTheRewriting() throws IOException {
     Deque<Runnable> aside = new ArrayDeque<>();
-    Copy copy = Copy.EMPTY;
+    StoreCopy copy = StoreCopy.EMPTY;
     try (StoreJournal journal = new StoreJournal(file(), copy, aside::add)) {
       while (aside.isEmpty()) {
         copy = append(journal, copy, 1 << 20);
       }
-      Copy other = put(Copy.EMPTY, 7).copy();
+      StoreCopy other = put(StoreCopy.EMPTY, 7).copy();
       journal.replace(other);
       aside.forEach(Runnable::run);
       assertEquals(append(journal, other, 1), StoreJournal.read(file()));
     }
   }
 
-  private static Copy append(StoreJournal journal, Copy before, int bytes) throws IOException {
+  private static StoreCopy append(StoreJournal journal, StoreCopy before, int bytes)
+      throws IOException {
     StoreEffect.Save save = put(before, bytes);
     journal.append(List.of(save));
     return save.copy();
@@ -161,7 +162,7 @@ class StoreJournalTest {
 
   @Test
   void aWriteBeyondTheLimitChangesNothing() {
-    Copy some = put(Copy.EMPTY, 10).copy();
+    StoreCopy some = put(StoreCopy.EMPTY, 10).copy();
     assertEquals(some.store(), put(some, 2 << 20).copy().store());
   }
 }

@@ -6,7 +6,7 @@ import io.systole.daemons.executor.ExecutorRole;
 import io.systole.daemons.executor.OrderlyStop;
 import io.systole.daemons.executor.RemoteExecutorRole;
 import io.systole.daemons.executor.ResourceHalt;
-import io.systole.daemons.log.JournalHandler;
+import io.systole.daemons.log.JournaldHandler;
 import io.systole.daemons.log.Logs;
 import io.systole.daemons.runtime.Exit;
 import io.systole.daemons.runtime.HeapKeeper;
@@ -150,7 +150,7 @@ public final class Systoled {
     Logs.configure(file, options.verbose() ? Level.FINE : Level.INFO);
     if (!options.logFile() && System.getenv("JOURNAL_STREAM") != null) {
       // A supervisor under systemd has started this process, with a file as its output.
-      JournalHandler.attach(JournalHandler.SOCKET, Logger.getLogger(""));
+      JournaldHandler.attach(JournaldHandler.SOCKET, Logger.getLogger(""));
     }
   }
 

@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A client's connection to a role on this node. Safe to use from any thread. */
-public final class IpcClient implements Conversation {
+public final class IpcClient implements AsyncClient {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   /** The most requests that may be queued while the server does not read. */

@@ -154,7 +154,8 @@ final class ServerConnection implements Peer {
     if (user.equals(credentials.user())) {
       return credentials;
     }
-    if (!new Access(server.options().access().owner(), Optional.empty()).allows(credentials)) {
+    if (!new AccessPolicy(server.options().access().owner(), Optional.empty())
+        .allows(credentials)) {
       throw new IpcException(
           IpcException.Kind.REFUSED,
           new IpcError(
@@ -230,7 +231,7 @@ final class ServerConnection implements Peer {
 
   /** The refusal for a client whose user may not connect; empty if the user may. */
   private Optional<IpcException> objection() {
-    Access access = server.options().access();
+    AccessPolicy access = server.options().access();
     if (access.allows(credentials)) {
       return Optional.empty();
     }

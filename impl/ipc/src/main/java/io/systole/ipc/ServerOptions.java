@@ -11,14 +11,19 @@ import java.nio.file.Path;
  * @param check the validator of messages in both directions
  */
 public record ServerOptions(
-    Path socket, String role, String build, Access access, IpcLimits limits, MessageCheck check) {
+    Path socket,
+    String role,
+    String build,
+    AccessPolicy access,
+    IpcLimits limits,
+    MessageCheck check) {
 
   public static ServerOptions of(Path socket, String role, String build) {
     return new ServerOptions(
-        socket, role, build, Access.ownerAndRoot(), IpcLimits.DEFAULT, MessageCheck.NONE);
+        socket, role, build, AccessPolicy.ownerAndRoot(), IpcLimits.DEFAULT, MessageCheck.NONE);
   }
 
-  public ServerOptions with(Access newAccess) {
+  public ServerOptions with(AccessPolicy newAccess) {
     return new ServerOptions(socket, role, build, newAccess, limits, check);
   }
 

@@ -123,7 +123,7 @@ public final class Accounts {
    */
   private static synchronized <N, T> Optional<T> find(
       String what, Function<POSIX, @Nullable N> lookup, Function<N, T> copy) throws PosixException {
-    POSIX posix = Native.posix();
+    POSIX posix = JnrPosix.posix();
     posix.errno(0);
     @Nullable N entry = lookup.apply(posix);
     if (entry != null) {

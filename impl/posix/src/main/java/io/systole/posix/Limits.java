@@ -48,7 +48,7 @@ public final class Limits {
    * @throws PosixException if jnr-posix can't be loaded
    */
   public static Limit of(Resource resource) throws PosixException {
-    RLimit limit = Native.posix().getrlimit(resource.number());
+    RLimit limit = JnrPosix.posix().getrlimit(resource.number());
     return new Limit(fromNative(limit.rlimCur()), fromNative(limit.rlimMax()));
   }
 
@@ -59,9 +59,9 @@ public final class Limits {
    *     can't be loaded
    */
   public static void set(Resource resource, Limit limit) throws PosixException {
-    POSIX posix = Native.posix();
+    POSIX posix = JnrPosix.posix();
     int error =
-        Native.errorOf(
+        JnrPosix.errorOf(
             p -> p.setrlimit(resource.number(), toNative(limit.soft()), toNative(limit.hard())));
     if (error != 0) {
       throw new PosixException(

@@ -12,6 +12,6 @@ public final class MemoryLock {
 
   /** Locks the memory. Returns false if the process lacks the privilege. */
   public static boolean lock() {
-    return WordCall.call("mlockall", Library.standard().address("mlockall"), USED_PAGES) == 0;
+    return NativeIntCall.call("mlockall", Library.standard().address("mlockall"), USED_PAGES) == 0;
   }
 }

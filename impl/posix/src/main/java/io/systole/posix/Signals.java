@@ -49,12 +49,12 @@ public final class Signals {
       return false;
     }
     int pid = Math.toIntExact(process.pid());
-    int error = Native.errorOf(posix -> posix.kill(pid, signal.number()));
+    int error = JnrPosix.errorOf(posix -> posix.kill(pid, signal.number()));
     if (error == 0 || error == Errno.ESRCH.intValue()) {
       return error == 0;
     }
     throw new PosixException(
-        "can't send SIG" + signal + " to process " + pid + ": " + Native.posix().strerror(error),
+        "can't send SIG" + signal + " to process " + pid + ": " + JnrPosix.posix().strerror(error),
         "run this as root or as the user of that process");
   }
 

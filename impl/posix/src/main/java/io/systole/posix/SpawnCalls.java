@@ -68,6 +68,6 @@ enum SpawnCalls {
   }
 
   int call(long... arguments) {
-    return WordCall.call(name(), MemorySegment.ofAddress(address), arguments);
+    return NativeIntCall.call(name(), MemorySegment.ofAddress(address), arguments);
   }
 }

@@ -9,7 +9,7 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.Subjects;
+import io.systole.scheduler.underway.LedgerNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -83,7 +83,7 @@ final class HeldGuests {
 
   /** The guests with claims of unmanaged resources. Claims outlast a refresh or reconnection. */
   private static Stream<Node> claimed(ClusterState cluster) {
-    Subjects subjects = new Subjects(cluster);
+    LedgerNames subjects = new LedgerNames(cluster);
     return cluster.cib().child("status").stream()
         .flatMap(status -> ClaimSection.read(status).stream())
         .filter(claim ->
@@ -95,7 +95,7 @@ final class HeldGuests {
   private static boolean isToStop(Plan plan, Resource machine) {
     return !machine.status().running().isEmpty()
         && plan.assignment().managed(machine)
-        && !Subjects.mustEnd(machine)
+        && !LedgerNames.mustEnd(machine)
         && !plan.ordered().isPlanned(machine, Task.MIGRATE_FROM)
         && plan.ordered().actions().table().of(machine, Task.STOP, 0).stream()
             .anyMatch(stop -> !plan.ordered().optional(stop));
@@ -103,6 +103,6 @@ final class HeldGuests {
 
   private static boolean isRequired(Action action) {
     Resource resource = action.resource();
-    return resource != null && action.takesDown() && Subjects.mustEnd(resource);
+    return resource != null && action.takesDown() && LedgerNames.mustEnd(resource);
   }
 }

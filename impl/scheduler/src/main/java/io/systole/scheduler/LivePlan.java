@@ -5,15 +5,15 @@ import io.systole.cib.history.RunningOperations;
 import io.systole.kernel.Task;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.ordering.OrderedActions;
-import io.systole.scheduler.preferences.Aim;
+import io.systole.scheduler.preferences.PlacementGoal;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.underway.LedgerNames;
+import io.systole.scheduler.underway.LedgerView;
 import io.systole.scheduler.underway.Migration;
 import io.systole.scheduler.underway.OpenClaims;
 import io.systole.scheduler.underway.Projection;
-import io.systole.scheduler.underway.Subjects;
-import io.systole.scheduler.underway.UnderWay;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +95,7 @@ public final class LivePlan {
   }
 
   private Plan once(Element cib) {
-    UnderWay underWay = UnderWay.in(read(cib));
+    LedgerView underWay = LedgerView.in(read(cib));
     OpenClaims claims = OpenClaims.of(underWay);
     Plan plan = beside(claims);
     List<Migration> pointless = pointless(underWay, plan);
@@ -113,7 +113,7 @@ public final class LivePlan {
     Plan first = towards(Optional.empty(), projected, claims);
     Plan plan = first;
     for (int round = 0; round < MAX_LOOKS_AHEAD; round++) {
-      Optional<Aim> aim = LookAhead.of(plan, this::read);
+      Optional<PlacementGoal> aim = LookAhead.of(plan, this::read);
       if (aim.isEmpty()) {
         return plan;
       }
@@ -122,8 +122,8 @@ public final class LivePlan {
     return first;
   }
 
-  private Plan towards(Optional<Aim> aim, ClusterState cluster, OpenClaims claims) {
-    Function<Optional<Aim>, Plan> planner =
+  private Plan towards(Optional<PlacementGoal> aim, ClusterState cluster, OpenClaims claims) {
+    Function<Optional<PlacementGoal>, Plan> planner =
         wanted ->
             Plan.of(
                 cluster,
@@ -135,8 +135,9 @@ public final class LivePlan {
                     assigner,
                     actions -> OrderedActions.beside(claims, actions)));
     Plan plan = planner.apply(aim);
-    Optional<Aim> smaller =
-        SurplusInstances.withoutRestarts(plan, aim.map(Aim::subjects).orElse(ImmutableSet.of()));
+    Optional<PlacementGoal> smaller =
+        SurplusInstances.withoutRestarts(
+            plan, aim.map(PlacementGoal::subjects).orElse(ImmutableSet.of()));
     return smaller.isEmpty() ? plan : planner.apply(smaller);
   }
 
@@ -147,8 +148,8 @@ public final class LivePlan {
   }
 
   /** The migrations whose resources the plan would stop as soon as they have arrived. */
-  private static List<Migration> pointless(UnderWay underWay, Plan plan) {
-    Subjects subjects = new Subjects(plan.cluster());
+  private static List<Migration> pointless(LedgerView underWay, Plan plan) {
+    LedgerNames subjects = new LedgerNames(plan.cluster());
     return underWay.migrations().stream()
         .filter(migration -> migration.entry(Task.MIGRATE_FROM).isEmpty())
         .filter(migration -> {

@@ -15,11 +15,11 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
-import io.systole.scheduler.preferences.Aim;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.preferences.Duties;
-import io.systole.scheduler.preferences.Outcome;
+import io.systole.scheduler.preferences.PlacementGoal;
 import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.preferences.RecoveryOutcome;
 import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -46,7 +46,7 @@ final class LookAhead {
    *
    * @param reader reads a CIB at the time of the plan
    */
-  static Optional<Aim> of(Plan plan, Function<Element, ClusterState> reader) {
+  static Optional<PlacementGoal> of(Plan plan, Function<Element, ClusterState> reader) {
     Set<String> subjects =
         hasSoftScores(plan) || endsInfluence(plan) ? subjects(plan) : ImmutableSet.of();
     return subjects.isEmpty()
@@ -179,10 +179,10 @@ final class LookAhead {
   }
 
   /** The assignment for this state; empty if no subject would leave its node or be demoted. */
-  private static Optional<Aim> moves(
+  private static Optional<PlacementGoal> moves(
       ClusterState cluster, Set<String> subjects, SetMultimap<String, String> blocked) {
     Assignment assignment = Assignment.of(cluster, Preferences.of(cluster));
-    Outcome outcome = Outcome.empty();
+    RecoveryOutcome outcome = RecoveryOutcome.empty();
     boolean moves = false;
     for (Resource one : Iterables.filter(cluster.resources(), Resource::isPrimitive)) {
       Node next = assignment.node(one);
@@ -198,7 +198,7 @@ final class LookAhead {
               && (!one.status().running().contains(next)
                   || (one.status().role() == Role.PROMOTED && !promoted));
     }
-    return moves ? Optional.of(new Aim(subjects, outcome)) : Optional.empty();
+    return moves ? Optional.of(new PlacementGoal(subjects, outcome)) : Optional.empty();
   }
 
   /** Whether a colocation may move resources later. A mandatory one only confirms their nodes. */

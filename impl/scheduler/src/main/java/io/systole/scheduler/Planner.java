@@ -2,7 +2,7 @@ package io.systole.scheduler;
 
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.FailureAges;
-import io.systole.scheduler.state.Recollection;
+import io.systole.scheduler.state.ReaderCache;
 import io.systole.xml.Element;
 import java.time.Duration;
 
@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 public final class Planner {
 
-  private final Recollection earlier = Recollection.fresh(FailureAges.BY_DATE);
+  private final ReaderCache earlier = ReaderCache.fresh(FailureAges.BY_DATE);
   private FailureAges ages = FailureAges.BY_DATE;
 
   /**
@@ -38,7 +38,7 @@ public final class Planner {
    */
   public Plan planLive(Element cib, long nowEpochSeconds, Duration elapsed) {
     ages = ages.updated(cib, nowEpochSeconds, elapsed);
-    Recollection aged = earlier.with(ages);
+    ReaderCache aged = earlier.with(ages);
     return LivePlan.of(cib, read -> ClusterState.read(read, nowEpochSeconds, aged));
   }
 }

@@ -4,8 +4,8 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.common.collect.Iterables;
 import io.systole.kernel.Task;
-import io.systole.scheduler.preferences.Aim;
-import io.systole.scheduler.preferences.Outcome;
+import io.systole.scheduler.preferences.PlacementGoal;
+import io.systole.scheduler.preferences.RecoveryOutcome;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -60,7 +60,7 @@ final class SurplusInstances {
    * @param subjects further resources that keep their planned nodes
    * @return empty if the plan restarts no surplus instance
    */
-  static Optional<Aim> withoutRestarts(Plan plan, Set<String> subjects) {
+  static Optional<PlacementGoal> withoutRestarts(Plan plan, Set<String> subjects) {
     Set<Resource> surplus =
         plan.cluster().topLevel().stream()
             .filter(clone -> clone.isClone() && !clone.unique())
@@ -70,7 +70,7 @@ final class SurplusInstances {
     if (surplus.isEmpty()) {
       return Optional.empty();
     }
-    Aim aim = new Aim(new TreeSet<>(subjects), Outcome.empty());
+    PlacementGoal aim = new PlacementGoal(new TreeSet<>(subjects), RecoveryOutcome.empty());
     surplus.forEach(one -> aim.subjects().add(one.top().nameOnNodes()));
     for (Resource one : Iterables.filter(plan.cluster().resources(), Resource::isPrimitive)) {
       Node node = plan.assignment().node(one);

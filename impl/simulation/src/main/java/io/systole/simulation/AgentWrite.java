@@ -4,10 +4,10 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.agents.AgentCall;
-import io.systole.agents.Pauses;
+import io.systole.agents.AgentTimeoutPauses;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEditCodec;
-import io.systole.ipc.Conversation;
+import io.systole.ipc.AsyncClient;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.NodeName;
 import io.systole.simulation.engine.InProcessNetwork;
@@ -33,15 +33,15 @@ final class AgentWrite {
 
   private final SimNode node;
   private final AgentCall call;
-  private final Pauses pauses;
+  private final AgentTimeoutPauses pauses;
   private final Duration deadline;
   private final CompletableFuture<Boolean> written = new CompletableFuture<>();
-  private final List<Conversation> connections = new ArrayList<>();
+  private final List<AsyncClient> connections = new ArrayList<>();
 
   private AgentWrite(SimNode node, AgentCall call) {
     this.node = node;
     this.call = call;
-    this.pauses = new Pauses(() -> now().toNanos());
+    this.pauses = new AgentTimeoutPauses(() -> now().toNanos());
     this.deadline = now().plus(call.limits().timeout());
   }
 
@@ -60,7 +60,7 @@ final class AgentWrite {
         : Optional.empty();
   }
 
-  Pauses pauses() {
+  AgentTimeoutPauses pauses() {
     return pauses;
   }
 
@@ -76,8 +76,8 @@ final class AgentWrite {
   }
 
   private void command() {
-    Optional<Conversation> executor = node.connect(Role.EXECUTOR);
-    Optional<Conversation> cib = node.connect(Role.CIB);
+    Optional<AsyncClient> executor = node.connect(Role.EXECUTOR);
+    Optional<AsyncClient> cib = node.connect(Role.CIB);
     Stream.of(executor, cib).flatMap(Optional::stream).forEach(connections::add);
     if (executor.isEmpty() || cib.isEmpty()) {
       failed();
@@ -90,7 +90,7 @@ final class AgentWrite {
             .whenComplete((_, _) -> send(cib.get()));
   }
 
-  private void send(Conversation cib) {
+  private void send(AsyncClient cib) {
     InProcessNetwork network = node.cluster().network();
     Set<NodeName> peers =
         Sets.filter(
@@ -121,9 +121,9 @@ final class AgentWrite {
   }
 
   private void endCommand() {
-    List<Conversation> open = List.copyOf(connections);
+    List<AsyncClient> open = List.copyOf(connections);
     connections.clear();
-    open.forEach(Conversation::close);
+    open.forEach(AsyncClient::close);
   }
 
   private void watchTimeout() {

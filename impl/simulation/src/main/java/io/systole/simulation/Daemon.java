@@ -11,8 +11,8 @@ import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.Conversation;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
@@ -275,7 +275,7 @@ final class Daemon implements RoleContext, Platform {
   }
 
   @Override
-  public Conversation connect(String role, ClientListener listener) throws IpcException {
+  public AsyncClient connect(String role, ClientListener listener) throws IpcException {
     SimulatedSocket socket =
         node.daemon(Role.of(role))
             .orElseThrow(() ->

@@ -3,7 +3,7 @@ package io.systole.simulation;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
-import io.systole.ipc.Conversation;
+import io.systole.ipc.AsyncClient;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.protocol.fencing.FencingState;
@@ -198,7 +198,7 @@ final class Outages {
   private void unblock() {
     cluster.story().told("OUTAGE the administrator unblocks " + running());
     cluster.promises().allowBranches();
-    Conversation fencer = run.node(one(running()).value()).connect(Role.FENCER).orElseThrow();
+    AsyncClient fencer = run.node(one(running()).value()).connect(Role.FENCER).orElseThrow();
     for (NodeName node : Sets.difference(cluster.network().names(), running())) {
       cluster.world().fenced(node);
       var answer =

@@ -10,8 +10,8 @@ import io.systole.daemons.runtime.Datagrams;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.Conversation;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Trace;
 import io.systole.node.config.NodeConfiguration;
@@ -204,7 +204,7 @@ final class RemoteProcess implements RoleContext, Platform, EventLoop.Driver {
   }
 
   @Override
-  public Conversation connect(String role, ClientListener listener) {
+  public AsyncClient connect(String role, ClientListener listener) {
     throw lacking("other roles");
   }
 

@@ -14,8 +14,8 @@ import io.systole.daemons.RoleRegistry;
 import io.systole.daemons.executor.ExecutorRole;
 import io.systole.daemons.messaging.SharedGroups;
 import io.systole.daemons.runtime.EpochMessage;
+import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.Conversation;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.NodeConfiguration;
@@ -390,7 +390,7 @@ final class SimNode implements Computer {
   }
 
   /** Connects a program of the administrator to a daemon. */
-  Optional<Conversation> connect(Role role) {
+  Optional<AsyncClient> connect(Role role) {
     return daemon(role)
         .map(daemon -> daemon.accept(cluster.network().engine(name, "tool"), ClientListener.NONE));
   }

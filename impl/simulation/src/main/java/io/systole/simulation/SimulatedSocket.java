@@ -1,8 +1,8 @@
 package io.systole.simulation;
 
 import com.google.common.base.Preconditions;
+import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.Conversation;
 import io.systole.ipc.Credentials;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** A local connection, as its client and its server see it. Each direction keeps its order. */
-final class SimulatedSocket implements Conversation, Peer {
+final class SimulatedSocket implements AsyncClient, Peer {
 
   static final String BUILD = "simulation";
   private static final Credentials ROOT = new Credentials("root", "root");

@@ -12,7 +12,7 @@ import io.systole.agents.AgentSettings;
 import io.systole.cib.CibException;
 import io.systole.cib.edit.CibEditCodec;
 import io.systole.cib.history.RunningOperations;
-import io.systole.ipc.Conversation;
+import io.systole.ipc.AsyncClient;
 import io.systole.ipc.IpcException;
 import io.systole.xml.Element;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ final class SimulatedCommand extends Session implements CibAccess {
 
   private final RecordedCluster cluster;
   private final SimNode node;
-  private final Conversation connection;
+  private final AsyncClient connection;
   private final Consumer<SimulatedCommand> step;
   private boolean stopped;
 

@@ -2,7 +2,7 @@ package io.systole.tools;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.options.CibOption;
-import io.systole.cib.options.OptionFacts;
+import io.systole.cib.options.OptionDefinition;
 import io.systole.cib.options.OptionScope;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
@@ -171,7 +171,7 @@ public final class ManPages {
     return out.toString();
   }
 
-  private static void cibOption(OptionFacts facts, StringBuilder out) {
+  private static void cibOption(OptionDefinition facts, StringBuilder out) {
     out.append(".TP\n.B ").append(text(facts.word())).append('\n');
     out.append(text(facts.meaning())).append('\n');
     out.append(".br\n").append(text("Default: " + facts.standardForPeople())).append('\n');

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.json.XmlTree;
-import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.CanonicalJson;
 import io.systole.testing.RecordSchema;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.JsonOutput;
@@ -126,6 +126,6 @@ final class JsonSchemasTest {
     "properties":%s,
     %s}
     """
-        .formatted(words, Canonical.json(properties), schema.definitions());
+        .formatted(words, CanonicalJson.json(properties), schema.definitions());
   }
 }

@@ -40,7 +40,7 @@ public final class Element {
 
   // Caches for elements with many children. An edit passes them to the new element, which updates
   // the outdated group digests only when it needs them.
-  private volatile @Nullable ManyChildren many;
+  private volatile @Nullable ChildMerkleTree many;
   private volatile @Nullable ChildIndex index;
 
   Element(
@@ -212,7 +212,7 @@ public final class Element {
       throw new IllegalArgumentException("the elements have not as many children");
     }
     Iterable<Integer> candidates =
-        children.size() > ManyChildren.FEW
+        children.size() > ChildMerkleTree.FEW
             ? many().differing(other.many())
             : ContiguousSet.closedOpen(0, children.size());
     ImmutableList.Builder<Integer> places = ImmutableList.builder();
@@ -246,10 +246,10 @@ public final class Element {
     return names.toArray();
   }
 
-  ManyChildren many() {
-    ManyChildren known = many;
+  ChildMerkleTree many() {
+    ChildMerkleTree known = many;
     if (known == null || !known.isOf(children)) {
-      known = ManyChildren.of(children, known);
+      known = ChildMerkleTree.of(children, known);
       many = known;
     }
     return known;
@@ -257,7 +257,7 @@ public final class Element {
 
   /** The index of the first child with this name and id; -1 if there is none. */
   public int indexOf(String childName, String id) {
-    if (children.size() > ManyChildren.FEW) {
+    if (children.size() > ChildMerkleTree.FEW) {
       return index().of(childName, id);
     }
     for (int i = 0; i < children.size(); i++) {
@@ -270,7 +270,7 @@ public final class Element {
 
   /** The index of the only child with this name and id; -1 if there is none or more than one. */
   public int indexOfOnly(String childName, String id) {
-    if (children.size() > ManyChildren.FEW) {
+    if (children.size() > ChildMerkleTree.FEW) {
       return index().ofOnly(childName, id);
     }
     int first = indexOf(childName, id);
@@ -314,7 +314,7 @@ public final class Element {
   public Element withChildren(Iterable<Element> newChildren) {
     Element changed =
         new Element(name, names, values, ImmutableList.copyOf(newChildren), text, line, column);
-    if (changed.children.size() > ManyChildren.FEW) {
+    if (changed.children.size() > ChildMerkleTree.FEW) {
       changed.many = many;
       ChildIndex known = index;
       changed.index = known != null && ChildIndex.alike(children, changed.children) ? known : null;

@@ -7,9 +7,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import io.systole.conformance.tla.Tla;
-import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.Positions;
 import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreEvent;
 import io.systole.coordination.replica.StoreReplica;
@@ -49,8 +49,8 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
   public ImmutableList<Tla> initial() {
     return known(
         new StoreWorld(
-            TreePMap.from(Maps.toMap(without(0), _ -> StoreWorld.started(Copy.EMPTY))),
-            TreePMap.from(Maps.toMap(without(0), _ -> Copy.EMPTY)),
+            TreePMap.from(Maps.toMap(without(0), _ -> StoreWorld.started(StoreCopy.EMPTY))),
+            TreePMap.from(Maps.toMap(without(0), _ -> StoreCopy.EMPTY)),
             TreePMap.empty(),
             ImmutableList.of(),
             new StoreWorld.Faults(0, 0, 0)));
@@ -151,7 +151,7 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
       may.accept("Crash", world.restarted(node, world.disk(node)).counting(1, 0, 0));
     }
     if (isSettled(world) && world.faults().losses() < bounds.number("Losses")) {
-      may.accept("LoseJournal", world.restarted(node, Copy.EMPTY).counting(0, 1, 0));
+      may.accept("LoseJournal", world.restarted(node, StoreCopy.EMPTY).counting(0, 1, 0));
       for (StoreWorld.Sent hello : world.in(view, ReplicaMessage.KindCase.HELLO)) {
         if (hello.by() == node) {
           may.accept("PutBack", world.restarted(node, hello.copy().inDoubt()).counting(0, 1, 0));

@@ -5,9 +5,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.Hellos;
 import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreEvent;
 import io.systole.coordination.replica.StoreReplica;
@@ -126,7 +126,7 @@ record StoreMoves(int size) {
     }
     // The machine goes on to its promise, which is an action of its own.
     int saved = Iterables.indexOf(step.effects(), StoreEffect.Save.class::isInstance);
-    Copy copy = ((StoreEffect.Save) step.effects().get(saved)).copy();
+    StoreCopy copy = ((StoreEffect.Save) step.effects().get(saved)).copy();
     ReplicaState old = world.replica(node);
     return Step.to(
         new ReplicaState(

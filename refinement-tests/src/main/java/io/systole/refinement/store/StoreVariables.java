@@ -4,10 +4,10 @@ import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
 import io.systole.conformance.tla.Tla;
-import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.Hellos;
 import io.systole.coordination.replica.Positions;
 import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.TermPlan;
 import io.systole.coordination.wire.EtcdWire.KeyValue;
 import io.systole.coordination.wire.ReplicaWire.Hello;
@@ -76,7 +76,7 @@ final class StoreVariables {
     Map<Integer, Greeting> hellos = new HashMap<>();
     Map<Integer, Long> stored = new HashMap<>();
     Set<Integer> promised = new TreeSet<>();
-    Copy newest = Copy.EMPTY;
+    StoreCopy newest = StoreCopy.EMPTY;
     for (StoreWorld.Sent one : world.sent()) {
       if (one.view() != view) {
         continue;
@@ -84,7 +84,8 @@ final class StoreVariables {
       if (one.message().hasHello()) {
         Hello hello = one.message().getHello();
         hellos.put(
-            one.by(), new Greeting(copy(new Copy(hello.getPosition(), one.copy().store())), hello));
+            one.by(),
+            new Greeting(copy(new StoreCopy(hello.getPosition(), one.copy().store())), hello));
         stored.putIfAbsent(one.by(), -1L);
         newest = Positions.isNewer(hello.getPosition(), newest.position()) ? one.copy() : newest;
       } else if (one.message().hasStored()) {
@@ -99,7 +100,7 @@ final class StoreVariables {
   }
 
   /** Each command has put its view under a key of its own. */
-  private static StoredCopy copy(Copy copy) {
+  private static StoredCopy copy(StoreCopy copy) {
     List<Long> log = new ArrayList<>();
     for (KeyValue pair : copy.store().keys().values()) {
       log.add(Long.parseLong(pair.getValue().toStringUtf8()));

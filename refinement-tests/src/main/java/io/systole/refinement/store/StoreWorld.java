@@ -1,8 +1,8 @@
 package io.systole.refinement.store;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.wire.ReplicaWire.Listing;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
@@ -20,12 +20,12 @@ import org.pcollections.TreePMap;
  */
 record StoreWorld(
     TreePMap<Integer, ReplicaState> replicas,
-    TreePMap<Integer, Copy> disks,
+    TreePMap<Integer, StoreCopy> disks,
     TreePMap<Integer, StoreEffect.Save> unsaved,
     ImmutableList<Sent> sent,
     Faults faults) {
   /** A message, with the copy of its sender at that time. */
-  record Sent(int by, ReplicaMessage message, Copy copy) {
+  record Sent(int by, ReplicaMessage message, StoreCopy copy) {
     int view() {
       return (int) message.getRound();
     }
@@ -35,7 +35,7 @@ record StoreWorld(
   record Faults(int crashes, int losses, int eras) {}
 
   /** Each view brings its list of nodes. */
-  static ReplicaState started(Copy disk) {
+  static ReplicaState started(StoreCopy disk) {
     return ReplicaState.of(disk, Listing.getDefaultInstance());
   }
 
@@ -43,7 +43,7 @@ record StoreWorld(
     return Objects.requireNonNull(replicas.get(node));
   }
 
-  Copy disk(int node) {
+  StoreCopy disk(int node) {
     return Objects.requireNonNull(disks.get(node));
   }
 
@@ -103,7 +103,7 @@ record StoreWorld(
         .sending(node, save.afterwards());
   }
 
-  StoreWorld restarted(int node, Copy disk) {
+  StoreWorld restarted(int node, StoreCopy disk) {
     return new StoreWorld(
         replicas.plus(node, started(disk)),
         disks.plus(node, disk),

@@ -13,8 +13,8 @@ import io.systole.cluster.EngineListener;
 import io.systole.cluster.group.QuorumPolicy;
 import io.systole.coordination.StoreCalls;
 import io.systole.coordination.StoreServer;
-import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreReplica;
 import io.systole.coordination.store.Store;
@@ -52,7 +52,7 @@ final class SimulatedStores {
 
   final InProcessNetwork network;
   final Map<NodeName, Replica> running = new TreeMap<>();
-  final Map<NodeName, Copy> disks = new TreeMap<>();
+  final Map<NodeName, StoreCopy> disks = new TreeMap<>();
   final Map<NodeName, Store> setAside = new TreeMap<>();
   final Multiset<ReplicaMessage.KindCase> sent = TreeMultiset.create();
 
@@ -220,7 +220,7 @@ final class SimulatedStores {
       this.node = node;
       server = new StoreServer(new StoreReplica(node, 1 << 30), listing(node), this);
       calls = new StoreCalls(server, "test", "", ByteString.EMPTY, true);
-      server.reset(disks.getOrDefault(node, Copy.EMPTY));
+      server.reset(disks.getOrDefault(node, StoreCopy.EMPTY));
       engine = network.engine(node, "store");
       var _ = assertDoesNotThrow(() -> engine.join("store", this));
       tick();
@@ -319,7 +319,7 @@ final class SimulatedStores {
           node,
           first.isWhole()
               ? first.copy()
-              : disks.getOrDefault(node, Copy.EMPTY).after(first.record(), (_, _) -> {}));
+              : disks.getOrDefault(node, StoreCopy.EMPTY).after(first.record(), (_, _) -> {}));
       saved.accept(first.copy().position());
       server.saved(first);
     }

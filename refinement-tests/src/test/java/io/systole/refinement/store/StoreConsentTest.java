@@ -11,7 +11,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.coordination.StoreCondition;
 import io.systole.coordination.StoreServer;
-import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.store.StoreException;
 import io.systole.kernel.NodeName;
@@ -96,8 +96,8 @@ class StoreConsentTest {
   @ValueSource(ints = {2, 3})
   void anEmptyOrOldJournalBesideFullOnesHeals(int size) throws StoreException {
     SimulatedStores stores = settled(size);
-    Copy backup = Objects.requireNonNull(stores.disks.get(FIRST));
-    for (Copy found : List.of(Copy.EMPTY, backup.inDoubt(), backup)) {
+    StoreCopy backup = Objects.requireNonNull(stores.disks.get(FIRST));
+    for (StoreCopy found : List.of(StoreCopy.EMPTY, backup.inDoubt(), backup)) {
       long before = answer(stores, put(stores, FIRST, "kept"));
       stop(stores, FIRST);
       stores.disks.put(FIRST, found);
@@ -112,7 +112,7 @@ class StoreConsentTest {
   void anOldBackupDoesNotGoOnAloneAsItOnceDid() throws StoreException {
     SimulatedStores stores = settled(2);
     stop(stores, SECOND);
-    Copy backup = Objects.requireNonNull(stores.disks.get(FIRST));
+    StoreCopy backup = Objects.requireNonNull(stores.disks.get(FIRST));
     assertTrue(backup.position().getAlone());
     long _ = answer(stores, put(stores, FIRST, "new"));
     stores.kill(FIRST);
@@ -155,7 +155,7 @@ class StoreConsentTest {
 
     for (NodeName node : stores.network.names()) {
       stores.kill(node);
-      stores.disks.put(node, Copy.EMPTY.inDoubt());
+      stores.disks.put(node, StoreCopy.EMPTY.inDoubt());
     }
     stores.heal();
     stores.run(A_WHILE);

@@ -7,8 +7,8 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import io.systole.coordination.StoreCalls;
-import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.store.StoreException;
@@ -197,7 +197,7 @@ class StoreSimulationTest {
     private final SimulatedStores stores;
     private final Random random;
     private final int maxLosses;
-    private final Map<NodeName, Copy> backups = new TreeMap<>();
+    private final Map<NodeName, StoreCopy> backups = new TreeMap<>();
     int losses;
 
     Faults(SimulatedStores stores, Random random, int maxLosses) {
@@ -221,7 +221,7 @@ class StoreSimulationTest {
             Optional.ofNullable(stores.running.get(node)).ifPresent(SimulatedStores.Replica::pause);
         case 13 -> stores.hangDisk(node);
         case 14 -> loseJournal(node);
-        case 15, 16, 17 -> backups.put(node, stores.disks.getOrDefault(node, Copy.EMPTY));
+        case 15, 16, 17 -> backups.put(node, stores.disks.getOrDefault(node, StoreCopy.EMPTY));
         case 18, 19, 20, 21 -> stores.cure();
         case 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33 -> stores.heal();
         default -> {}
@@ -272,7 +272,8 @@ class StoreSimulationTest {
     /** Listed nodes without any journal begin a new store. */
     private boolean hasJournal(Set<NodeName> nodes) {
       return nodes.stream()
-          .anyMatch(node -> stores.disks.getOrDefault(node, Copy.EMPTY).position().getTerm() > 0);
+          .anyMatch(
+              node -> stores.disks.getOrDefault(node, StoreCopy.EMPTY).position().getTerm() > 0);
     }
 
     private boolean eachListHasAJournalBeside(NodeName node) {
@@ -290,7 +291,8 @@ class StoreSimulationTest {
         boolean wholeDisk =
             losses++ == 0 && random.nextBoolean() && eachListHasAJournalBeside(node);
         stores.disks.put(
-            node, wholeDisk ? Copy.EMPTY : backups.getOrDefault(node, Copy.EMPTY).inDoubt());
+            node,
+            wholeDisk ? StoreCopy.EMPTY : backups.getOrDefault(node, StoreCopy.EMPTY).inDoubt());
       }
     }
   }

@@ -3,7 +3,7 @@ package io.systole.refinement.trace;
 import com.google.common.collect.ImmutableMap;
 import io.systole.conformance.Protocol;
 import io.systole.conformance.Types;
-import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.CanonicalJson;
 import io.systole.testing.RecordSchema;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class ProtocolSchema {
         + "\",\n"
         + "\"$ref\":\"#/$defs/event\",\"required\":[\"state\",\"effects\"],\n"
         + "\"properties\":"
-        + Canonical.json(step)
+        + CanonicalJson.json(step)
         + ",\n"
         + schema.definitions()
         + "}\n";

@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
-import io.systole.agents.Pauses;
+import io.systole.agents.AgentTimeoutPauses;
 import io.systole.cib.Author;
 import io.systole.cib.edit.CibEditCodec;
 import io.systole.ipc.IpcException;
@@ -167,7 +167,8 @@ final class ChangeWait implements AutoCloseable {
       return;
     }
     held = true;
-    Duration limit = settings.timeout().orElse(operation.isPresent() ? Pauses.LONGEST : FENCING);
+    Duration limit =
+        settings.timeout().orElse(operation.isPresent() ? AgentTimeoutPauses.LONGEST : FENCING);
     deadline = System.nanoTime() + limit.toNanos();
     settings.notices().accept("Waiting up to " + limit.toSeconds() + " s: " + reason + ".");
   }

@@ -7,7 +7,7 @@ import io.systole.admin.Image;
 import io.systole.admin.advice.ChangeAdvice;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.agents.AgentSettings;
-import io.systole.ipc.Access;
+import io.systole.ipc.AccessPolicy;
 import io.systole.ipc.Credentials;
 import io.systole.node.AgentEnvironment;
 import io.systole.node.config.ConfigurationException;
@@ -190,7 +190,7 @@ public class Session implements AutoCloseable {
    */
   public boolean actsForAnother() {
     return user()
-        .filter(name -> !Access.ownerAndRoot().allows(new Credentials(name, "")))
+        .filter(name -> !AccessPolicy.ownerAndRoot().allows(new Credentials(name, "")))
         .isPresent();
   }
 

@@ -10,7 +10,7 @@ import io.systole.cib.acl.CibUser;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.ClusterOptions;
 import io.systole.node.access.SystemGroups;
-import io.systole.posix.Memberships;
+import io.systole.posix.GroupMembershipCache;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +55,8 @@ final class AccessWarnings {
       return true;
     }
     try {
-      return Acl.asIfOn(Cib.of(root), SystemGroups.user(name, "", Memberships.system().of(name)))
+      return Acl.asIfOn(
+              Cib.of(root), SystemGroups.user(name, "", GroupMembershipCache.system().of(name)))
           .map(acl ->
               acl.marked(root).children().stream()
                   .flatMap(part -> part.children().stream())

@@ -15,7 +15,7 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.NvPair;
 import io.systole.kernel.AgentName;
 import io.systole.node.access.SystemGroups;
-import io.systole.posix.Memberships;
+import io.systole.posix.GroupMembershipCache;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
@@ -102,7 +102,8 @@ public final class RemoteRights {
 
   private Optional<Refusal> refusal(Cib cib, Node node) {
     String name = node.name();
-    Optional<Acl> acl = Acl.of(cib, SystemGroups.user(name, "", Memberships.system().of(name)));
+    Optional<Acl> acl =
+        Acl.of(cib, SystemGroups.user(name, "", GroupMembershipCache.system().of(name)));
     if (acl.isEmpty()) {
       return Optional.empty();
     }

@@ -3,7 +3,7 @@ package io.systole.admin.edits;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
-import io.systole.cib.secrets.Shown;
+import io.systole.cib.secrets.Redacted;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -24,7 +24,7 @@ public final class NodeRule {
   /** The text of a rule without the secrets that it compares. */
   public static String withoutSecrets(String text) throws AdminException {
     Element rule = parse(text, "rule");
-    Element shown = Shown.of(rule).get();
+    Element shown = Redacted.of(rule).get();
     return shown.equals(rule) ? text : text(shown);
   }
 

@@ -5,7 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.cib.SpellingSuggestions;
 import io.systole.cib.options.CibOption;
-import io.systole.cib.options.OptionFacts;
+import io.systole.cib.options.OptionDefinition;
 import io.systole.cib.options.OptionScope;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +57,7 @@ public final class OptionRules {
     }
   }
 
-  private static void requireValue(OptionFacts facts, String name, String value)
+  private static void requireValue(OptionDefinition facts, String name, String value)
       throws AdminException {
     if (!facts.accepts(value)) {
       String near =

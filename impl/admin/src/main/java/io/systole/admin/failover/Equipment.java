@@ -9,7 +9,7 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.WatchdogWait;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
-import io.systole.node.FencingMeans;
+import io.systole.node.ExpectedFenceDevices;
 import io.systole.protocol.fencing.FenceDevice;
 import io.systole.protocol.fencing.FencingConfiguration;
 import io.systole.scheduler.state.ClusterState;
@@ -36,7 +36,8 @@ public final class Equipment {
     for (Node node : cluster.nodes()) {
       if (node.isMember() && NodeName.isValid(node.name())) {
         byNode.put(
-            node.name(), FencingMeans.configuration(cib, cluster.now(), new NodeName(node.name())));
+            node.name(),
+            ExpectedFenceDevices.configuration(cib, cluster.now(), new NodeName(node.name())));
       }
     }
   }
@@ -45,7 +46,7 @@ public final class Equipment {
   public ImmutableList<String> devices(String name) {
     return byNode.values().stream()
         .flatMap(fencer -> fencer.devices().values().stream())
-        .filter(device -> FencingMeans.covers(device, new NodeName(name)))
+        .filter(device -> ExpectedFenceDevices.covers(device, new NodeName(name)))
         .map(FenceDevice::id)
         .distinct()
         .collect(toImmutableList());
@@ -56,11 +57,12 @@ public final class Equipment {
   }
 
   /** The devices with which the online nodes would fence a node. */
-  public Optional<FencingMeans> means(ClusterState cluster, String name, Set<String> broken) {
+  public Optional<ExpectedFenceDevices> means(
+      ClusterState cluster, String name, Set<String> broken) {
     return Optional.of(name)
         .filter(NodeName::isValid)
         .flatMap(valid ->
-            FencingMeans.of(
+            ExpectedFenceDevices.of(
                 cluster.nodes().stream()
                     .filter(Node::online)
                     .flatMap(node -> Stream.ofNullable(byNode.get(node.name())))

@@ -12,7 +12,7 @@ import io.systole.cib.history.DurationSection;
 import io.systole.cib.history.DurationSection.Key;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
-import io.systole.node.FencingMeans;
+import io.systole.node.ExpectedFenceDevices;
 import io.systole.protocol.status.NodePlaces;
 import io.systole.scheduler.simulate.OperationSpec;
 import io.systole.scheduler.simulate.Playthrough;
@@ -110,7 +110,7 @@ public final class Timing implements Playthrough.Conditions {
   }
 
   private Playthrough.Took fencing(Element action, String target) {
-    Optional<FencingMeans> means = equipment().means(cluster, target, ImmutableSet.of());
+    Optional<ExpectedFenceDevices> means = equipment().means(cluster, target, ImmutableSet.of());
     Optional<Duration> watchdog = equipment().watchdogWait(cluster, target);
     if (means.isEmpty() && watchdog.isPresent()) {
       return new Playthrough.Took(watchdog.get().toMillis(), true);
@@ -118,7 +118,7 @@ public final class Timing implements Playthrough.Conditions {
     Element meta = action.child("attributes").orElse(action);
     Duration delay =
         means
-            .map(FencingMeans::meanDelay)
+            .map(ExpectedFenceDevices::meanDelay)
             .orElse(Duration.ZERO)
             .plusSeconds(Values.integer(meta.attribute("CRM_meta_priority_fencing_delay"), 0));
     return new Playthrough.Took(

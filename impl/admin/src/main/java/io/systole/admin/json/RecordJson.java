@@ -1,6 +1,6 @@
 package io.systole.admin.json;
 
-import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.CanonicalJson;
 import io.systole.xml.Element;
 import java.util.function.UnaryOperator;
 
@@ -11,12 +11,12 @@ public final class RecordJson {
 
   /** The JSON text, on one line. */
   public static String of(Record value) {
-    return Canonical.json(value, RecordJson::written);
+    return CanonicalJson.json(value, RecordJson::written);
   }
 
   /** The same, with each part replaced as {@code shown} gives it. */
   public static String of(Record value, UnaryOperator<Object> shown) {
-    return Canonical.json(value, part -> written(shown.apply(part)));
+    return CanonicalJson.json(value, part -> written(shown.apply(part)));
   }
 
   /** JSON has no infinite numbers. The largest finite one stands for them. */

@@ -3,7 +3,7 @@ package io.systole.admin.listing;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.edits.AddFenceLevel;
 import io.systole.admin.edits.LevelTarget;
-import io.systole.cib.secrets.Shown;
+import io.systole.cib.secrets.Redacted;
 import io.systole.xml.Element;
 import java.util.Comparator;
 
@@ -13,7 +13,7 @@ public record FenceLevelList(ImmutableList<Level> levels) {
   /** One level. All its devices have to succeed. */
   public record Level(String id, LevelTarget target, int index, ImmutableList<String> devices) {}
 
-  public static FenceLevelList of(Shown<Element> cib) {
+  public static FenceLevelList of(Redacted<Element> cib) {
     return new FenceLevelList(
         cib.get().at("configuration", "fencing-topology").stream()
             .flatMap(all -> all.children().stream())

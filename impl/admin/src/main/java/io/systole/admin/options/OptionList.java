@@ -9,7 +9,7 @@ import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.settings.Setting;
 import io.systole.admin.view.CibQuestion;
 import io.systole.cib.options.CibOption;
-import io.systole.cib.options.OptionFacts;
+import io.systole.cib.options.OptionDefinition;
 import io.systole.cib.options.OptionScope;
 import io.systole.xml.Element;
 import java.util.EnumMap;
@@ -86,7 +86,7 @@ public record OptionList(ImmutableList<Entry> options) {
   }
 
   private static OptionList of(
-      List<String> words, BiFunction<OptionScope, OptionFacts, Optional<Present>> values)
+      List<String> words, BiFunction<OptionScope, OptionDefinition, Optional<Present>> values)
       throws AdminException {
     Set<String> known = new TreeSet<>();
     for (OptionScope scope : OptionScope.values()) {
@@ -109,7 +109,7 @@ public record OptionList(ImmutableList<Entry> options) {
   }
 
   /** The present name of an option wins over an older one. */
-  private static Present present(OptionFacts facts, List<Setting> given) {
+  private static Present present(OptionDefinition facts, List<Setting> given) {
     return Stream.concat(Stream.of(facts.word()), facts.olderNames().stream())
         .flatMap(name -> given.stream().filter(one -> one.name().equals(name)))
         .findFirst()
@@ -120,7 +120,7 @@ public record OptionList(ImmutableList<Entry> options) {
         .orElse(new Present(Optional.empty(), ""));
   }
 
-  private static Entry entry(OptionScope scope, OptionFacts facts, Optional<Present> present) {
+  private static Entry entry(OptionScope scope, OptionDefinition facts, Optional<Present> present) {
     return new Entry(
         scope,
         facts.word(),

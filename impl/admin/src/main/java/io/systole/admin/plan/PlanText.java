@@ -1,13 +1,13 @@
 package io.systole.admin.plan;
 
 import io.systole.admin.progress.RunningOperation;
-import io.systole.scheduler.display.Bullets;
+import io.systole.scheduler.display.TextOutline;
 import java.util.List;
 
 /** A preview as text. */
 final class PlanText {
 
-  private final Bullets out = new Bullets();
+  private final TextOutline out = new TextOutline();
 
   private PlanText() {}
 

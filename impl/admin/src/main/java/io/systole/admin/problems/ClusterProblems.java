@@ -16,7 +16,7 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.FenceDeviceTest;
 import io.systole.admin.status.HealthReport;
 import io.systole.cib.values.Values;
-import io.systole.node.FencingMeans;
+import io.systole.node.ExpectedFenceDevices;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -194,7 +194,7 @@ final class ClusterProblems {
         .orElseGet(() -> confirmation("Add a fence device for it. Or switch", name));
   }
 
-  private static String words(FencingMeans means) {
+  private static String words(ExpectedFenceDevices means) {
     String most = Estimate.seconds(Math.ceilDiv(means.delay().max().toMillis(), 1000));
     return String.join(" and ", means.devices())
         + (means.delay().max().isZero()

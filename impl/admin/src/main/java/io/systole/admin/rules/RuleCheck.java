@@ -5,8 +5,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.cib.rules.Dates;
 import io.systole.cib.rules.Explanation;
+import io.systole.cib.rules.RuleExplainer;
 import io.systole.cib.rules.RuleInput;
-import io.systole.cib.rules.RuleReasons;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -120,7 +120,7 @@ public final class RuleCheck {
     if (asked.operation().isPresent()) {
       input = input.withOperation(asked.operation().get());
     }
-    return new Answer(node, RuleReasons.explain(rule, input));
+    return new Answer(node, RuleExplainer.explain(rule, input));
   }
 
   /** The resource that a rule is about: that of its location, or the one that it stands in. */

@@ -12,8 +12,8 @@ import io.systole.admin.status.StatusFilter;
 import io.systole.admin.view.CibView;
 import io.systole.admin.view.DisplayedPart;
 import io.systole.admin.view.Visibility;
-import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.display.StatusText;
+import io.systole.scheduler.display.TextOutline;
 import io.systole.scheduler.simulate.Change;
 import io.systole.scheduler.simulate.OperationSpec;
 import io.systole.scheduler.simulate.Request;
@@ -40,7 +40,7 @@ public final class FilteredSimulation {
     SimulationResult whole = SimulationResult.of(outcome);
     StatusFilter filter = new StatusFilter(view.visibility());
     ImmutableList<Step> steps = new PlanFilter(view.visibility()).steps(whole.steps());
-    Bullets out = new Bullets();
+    TextOutline out = new TextOutline();
     status(out, "Current cluster status", view, request);
     if (outcome.plan() != null) {
       out.blank();
@@ -64,7 +64,7 @@ public final class FilteredSimulation {
         request.quiet() ? "" : out.toString());
   }
 
-  private static void status(Bullets out, String title, CibView view, Request request) {
+  private static void status(TextOutline out, String title, CibView view, Request request) {
     new StatusText(Services.present(DisplayedPart.of(view).cib()), out, true)
         .write(title, request.extras());
   }

@@ -11,7 +11,7 @@ import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.FailureAges;
 import io.systole.scheduler.state.Origin;
-import io.systole.scheduler.state.Recollection;
+import io.systole.scheduler.state.ReaderCache;
 import io.systole.xml.Element;
 
 /**
@@ -66,6 +66,6 @@ public record Replay(Plan explained, boolean faithful) {
             snapshot.summary().ages().stream()
                 .map(one -> new FailureAges.Age(one.nodeId(), one.dateSeconds(), one.ageSeconds()))
                 .toList());
-    return ClusterState.read(cib, snapshot.summary().nowSeconds(), Recollection.fresh(ages));
+    return ClusterState.read(cib, snapshot.summary().nowSeconds(), ReaderCache.fresh(ages));
   }
 }

@@ -16,7 +16,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.cib.Running;
 import io.systole.admin.listing.ConstraintList;
-import io.systole.cib.secrets.Shown;
+import io.systole.cib.secrets.Redacted;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.util.List;
@@ -86,7 +86,7 @@ final class ObjectsTest {
         List.of(0L, 1L), Stream.of("a", "c").map(id -> Running.count(live.state(), id)).toList());
     assertEquals(
         words("a b c"),
-        ConstraintList.of(Shown.of(live.root()), Optional.empty())
+        ConstraintList.of(Redacted.of(live.root()), Optional.empty())
             .constraints()
             .getFirst()
             .subjects());

@@ -10,7 +10,7 @@ import java.util.logging.Logger;
 /** Watches the resources of this machine. Nothing is loaded or started before its first use. */
 public final class MachineWatcher implements Watcher {
   private final Function<AgentName, Optional<String>> unitOf;
-  private final StartTimes starts;
+  private final OperationTimeSpans starts;
   private final Path bus;
   private final Logger log;
   private Optional<ProcessWatcher> processes = Optional.empty();
@@ -23,7 +23,10 @@ public final class MachineWatcher implements Watcher {
    * @param bus the socket of the system's D-Bus
    */
   public MachineWatcher(
-      Function<AgentName, Optional<String>> unitOf, StartTimes starts, Path bus, Logger log) {
+      Function<AgentName, Optional<String>> unitOf,
+      OperationTimeSpans starts,
+      Path bus,
+      Logger log) {
     this.unitOf = unitOf;
     this.starts = starts;
     this.bus = bus;

@@ -4,10 +4,10 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.primitives.Ints;
-import io.systole.agents.watch.Daemons.Daemon;
+import io.systole.agents.watch.DaemonProcesses.Daemon;
 import io.systole.agents.watch.Watcher.Listener;
-import io.systole.posix.ProcessEnds;
-import io.systole.posix.ProcessStanding;
+import io.systole.posix.ProcessExitPoller;
+import io.systole.posix.ProcessPriorities;
 import io.systole.posix.ProcessStatus;
 import io.systole.posix.Threads;
 import java.io.IOException;
@@ -21,8 +21,8 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Watches the {@link Daemons} of resources with one thread. It searches for them once, when a watch
- * begins, and reports the end of each once. So short-lived workers cause no reports.
+ * Watches the {@link DaemonProcesses} of resources with one thread. It searches for them once, when
+ * a watch begins, and reports the end of each once. So short-lived workers cause no reports.
  */
 final class ProcessWatcher {
   /** Watches use at most a quarter of the file descriptors. Agents need the rest. */
@@ -38,9 +38,9 @@ final class ProcessWatcher {
 
   private static final int REAPING_LOOK_MILLIS = 2;
 
-  private final StartTimes starts;
+  private final OperationTimeSpans starts;
   private final Logger log;
-  private final ProcessEnds<Watched> ends = new ProcessEnds<>();
+  private final ProcessExitPoller<Watched> ends = new ProcessExitPoller<>();
   private final int mostProcesses = mostProcesses();
   private final Queue<Runnable> requests = new ConcurrentLinkedQueue<>();
 
@@ -54,14 +54,14 @@ final class ProcessWatcher {
   private record Watched(String resource, Daemon daemon, Listener listener) {}
 
   /** Starts the watcher's thread, which lasts as long as the process. */
-  ProcessWatcher(StartTimes starts, Logger log) throws IOException {
+  ProcessWatcher(OperationTimeSpans starts, Logger log) throws IOException {
     this.starts = starts;
     this.log = log;
     Threads.start("process-watcher", this::run);
   }
 
   private static int mostProcesses() throws IOException {
-    Integer limit = Ints.tryParse(ProcessStanding.own().openFiles());
+    Integer limit = Ints.tryParse(ProcessPriorities.own().openFiles());
     return Math.min(
         MAX_PROCESSES, Objects.requireNonNullElse(limit, Integer.MAX_VALUE) / DESCRIPTOR_SHARE);
   }
@@ -134,7 +134,7 @@ final class ProcessWatcher {
   private void search() {
     long begun = System.nanoTime();
     try {
-      Daemons daemons = Daemons.now();
+      DaemonProcesses daemons = DaemonProcesses.now();
       for (Map.Entry<String, Listener> one : unsearched.entrySet()) {
         add(daemons, one.getKey(), one.getValue());
         if (!watched.containsKey(one.getKey())) {
@@ -151,7 +151,7 @@ final class ProcessWatcher {
     nextSearch = ended + PAUSE_PER_SEARCH * (ended - begun);
   }
 
-  private void add(Daemons daemons, String resource, Listener listener) throws IOException {
+  private void add(DaemonProcesses daemons, String resource, Listener listener) throws IOException {
     for (Daemon daemon : daemons.of(resource, starts.of(resource))) {
       if (ends.size() >= mostProcesses) {
         throw new IOException("the limit of " + mostProcesses + " processes is reached");

@@ -186,7 +186,7 @@ public final class Acl {
    * @param write true to check the right to write, false to check the right to read
    */
   public ImmutableList<Boolean> permits(Element root, ImmutableList<Element> parts, boolean write) {
-    AclParts placed = AclParts.of(root, parts);
+    AclElementLocator placed = AclElementLocator.of(root, parts);
     Rights rights = on(placed.tree());
     return placed.places().stream()
         .map(place -> rights.at(place))

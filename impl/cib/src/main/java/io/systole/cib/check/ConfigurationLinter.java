@@ -26,7 +26,7 @@ public final class ConfigurationLinter {
   public static ImmutableList<Finding> options(Element cib) {
     List<Finding> findings = new ArrayList<>();
     OptionChecks options = new OptionChecks(findings);
-    Place.walk(
+    TreeCursor.walk(
         cib,
         place -> {
           if (!place.isIn("status")) {
@@ -44,7 +44,7 @@ public final class ConfigurationLinter {
   public static ImmutableList<Finding> hints(Element cib, ZoneId machine) {
     List<Finding> findings = new ArrayList<>();
     Hints hints = new Hints(cib, machine, findings);
-    Place.walk(
+    TreeCursor.walk(
         cib,
         place -> {
           if (!place.isIn("status")) {
@@ -61,14 +61,14 @@ public final class ConfigurationLinter {
    */
   public static ImmutableList<Finding> check(Element cib) {
     List<Finding> findings = new ArrayList<>();
-    Operations operations = new Operations(findings);
+    OperationChecks operations = new OperationChecks(findings);
     OptionChecks options = new OptionChecks(findings);
-    DateExpressions dates = new DateExpressions(findings);
+    DateChecks dates = new DateChecks(findings);
     FenceDeviceChecks devices = new FenceDeviceChecks(cib, findings);
-    ResourceClasses classes = new ResourceClasses(findings);
-    Definitions definitions = new Definitions(cib, findings);
-    FailureOptions failures = new FailureOptions(cib, findings);
-    Place.walk(
+    ResourceClassChecks classes = new ResourceClassChecks(findings);
+    DefinitionChecks definitions = new DefinitionChecks(cib, findings);
+    FailureOptionChecks failures = new FailureOptionChecks(cib, findings);
+    TreeCursor.walk(
         cib,
         place -> {
           if (!place.isIn("status")) {

@@ -34,7 +34,7 @@ final class FenceDeviceChecks {
         options.flag(ClusterOption.FENCING_ENABLED) && !options.flag(ClusterOption.HAVE_WATCHDOG);
   }
 
-  void check(Place place) {
+  void check(TreeCursor place) {
     switch (place.element().name()) {
       case "resources" -> {
         if (needsDevice && devices.isEmpty() && !place.isIn("status")) {
@@ -51,7 +51,7 @@ final class FenceDeviceChecks {
     }
   }
 
-  private void level(Place place) {
+  private void level(TreeCursor place) {
     for (String device : COMMAS.split(place.element().attribute("devices", ""))) {
       if (!devices.contains(device)) {
         findings.add(

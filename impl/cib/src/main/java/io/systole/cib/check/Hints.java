@@ -37,7 +37,7 @@ final class Hints {
         .anyMatch(pair -> pair.attribute("name", "").equals(ClusterOption.TIME_ZONE.word()));
   }
 
-  void check(Place place) {
+  void check(TreeCursor place) {
     Element element = place.element();
     if (zoneDiffers && dependsOnZone(element)) {
       findings.add(
@@ -65,7 +65,7 @@ final class Hints {
   }
 
   /** Skips the sets of agents, and likely typos, which {@link OptionChecks} reports. */
-  private static boolean isUnknownOption(Place place) {
+  private static boolean isUnknownOption(TreeCursor place) {
     String name = place.element().attribute("name", "");
     return !name.isEmpty()
         && place.path().get(place.path().size() - 2).id().equals("cib-bootstrap-options")

@@ -23,7 +23,7 @@ final class OptionChecks {
     this.findings = findings;
   }
 
-  void check(Place place) {
+  void check(TreeCursor place) {
     Element element = place.element();
     switch (element.name()) {
       case NvPair.TAG -> pair(place);
@@ -41,7 +41,7 @@ final class OptionChecks {
     }
   }
 
-  private void pair(Place place) {
+  private void pair(TreeCursor place) {
     ImmutableList<Element> path = place.path();
     Element pair = place.element();
     if (path.size() < 3 || !pair.has("value") || !pair.has("name")) {
@@ -78,7 +78,7 @@ final class OptionChecks {
     };
   }
 
-  private void value(Place place, OptionScope scope, String name, String value) {
+  private void value(TreeCursor place, OptionScope scope, String name, String value) {
     Optional<CibOption> option = scope.find(name);
     if (option.isEmpty() || option.get().facts().accepts(value) || value.equals("#default")) {
       return;
@@ -92,7 +92,7 @@ final class OptionChecks {
   }
 
   /** Reports only likely typos, since users and agents keep own values among the options. */
-  private void unknown(Place place, OptionScope scope, String name) {
+  private void unknown(TreeCursor place, OptionScope scope, String name) {
     Optional<String> near = SpellingSuggestions.suggest(name, scope.names().keySet());
     boolean ours =
         switch (scope) {

@@ -39,7 +39,7 @@ final class CibEditor {
       case CibEdit.Modify modify -> modify(root, section, modify);
       case CibEdit.Replace replace -> replace(root, section, replace.element());
       case CibEdit.Delete delete -> delete(root, section, delete.pattern());
-      case CibEdit.At at -> PathEditor.apply(root, at, budget);
+      case CibEdit.At at -> XPathEditor.apply(root, at, budget);
       case CibEdit.Patch patch -> patch(root, patch.patchset());
       case CibEdit.Erase _ ->
           CibSection.CONFIGURATION.update(root, _ -> Element.of("configuration"));

@@ -28,7 +28,7 @@ public record Patchset(CibVersion source, CibVersion target, ImmutableList<Patch
    */
   public static Patchset between(Cib before, Cib after) {
     return new Patchset(
-        before.version(), after.version(), Difference.between(before.root(), after.root()));
+        before.version(), after.version(), TreeDiff.between(before.root(), after.root()));
   }
 
   /**
@@ -39,7 +39,7 @@ public record Patchset(CibVersion source, CibVersion target, ImmutableList<Patch
   public EditResult applyTo(Cib cib) {
     try {
       refuseUnlessFor(cib.version());
-      Cib after = Cib.of(Patching.apply(cib.root(), changes));
+      Cib after = Cib.of(PatchApplier.apply(cib.root(), changes));
       if (!after.version().equals(target)) {
         return new EditResult.Refused(
             EditFault.NONSENSE,
@@ -61,7 +61,7 @@ public record Patchset(CibVersion source, CibVersion target, ImmutableList<Patch
 
   /** Applies the changes to a tree, without checking its version. */
   Element appliedTo(Element root) throws EditRefused {
-    return Patching.apply(root, changes);
+    return PatchApplier.apply(root, changes);
   }
 
   void refuseUnlessFor(CibVersion version) throws EditRefused {

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.Cib;
 import io.systole.cib.Finding;
-import io.systole.cib.check.Structure;
+import io.systole.cib.check.StructureChecks;
 import io.systole.cib.options.NvPair;
 import io.systole.xml.Element;
 
@@ -22,7 +22,7 @@ public final class StructureValidator {
   }
 
   private static ImmutableList<Finding> faults(Cib cib) {
-    return Structure.check(cib.withoutStatus().root());
+    return StructureChecks.check(cib.withoutStatus().root());
   }
 
   /** Refuses a change that introduces faults. Faults that existed before are tolerated. */

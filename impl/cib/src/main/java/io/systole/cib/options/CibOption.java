@@ -8,7 +8,7 @@ public sealed interface CibOption
     permits ClusterOption, ResourceOption, OperationOption, FencingOption {
 
   /** The definition of the option. */
-  OptionFacts facts();
+  OptionDefinition facts();
 
   /** The option's current name, as written in a CIB. */
   default String word() {

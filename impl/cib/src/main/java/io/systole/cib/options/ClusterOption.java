@@ -1,13 +1,13 @@
 package io.systole.cib.options;
 
-import static io.systole.cib.options.FactsDraft.choice;
-import static io.systole.cib.options.FactsDraft.flag;
-import static io.systole.cib.options.FactsDraft.number;
-import static io.systole.cib.options.FactsDraft.score;
-import static io.systole.cib.options.FactsDraft.share;
-import static io.systole.cib.options.FactsDraft.text;
-import static io.systole.cib.options.FactsDraft.time;
-import static io.systole.cib.options.FactsDraft.zone;
+import static io.systole.cib.options.OptionBuilder.choice;
+import static io.systole.cib.options.OptionBuilder.flag;
+import static io.systole.cib.options.OptionBuilder.number;
+import static io.systole.cib.options.OptionBuilder.score;
+import static io.systole.cib.options.OptionBuilder.share;
+import static io.systole.cib.options.OptionBuilder.text;
+import static io.systole.cib.options.OptionBuilder.time;
+import static io.systole.cib.options.OptionBuilder.zone;
 
 /** The options of {@code crm_config} (Pacemaker Explained, "Cluster-Wide Options"). */
 public enum ClusterOption implements CibOption {
@@ -334,14 +334,14 @@ public enum ClusterOption implements CibOption {
       number("remote-tls-port", 0)
           .means("The port for remote clients with encryption; 0 disables it."));
 
-  private final OptionFacts facts;
+  private final OptionDefinition facts;
 
-  ClusterOption(FactsDraft draft) {
+  ClusterOption(OptionBuilder draft) {
     this.facts = draft.facts();
   }
 
   @Override
-  public OptionFacts facts() {
+  public OptionDefinition facts() {
     return facts;
   }
 }

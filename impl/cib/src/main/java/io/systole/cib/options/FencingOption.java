@@ -1,9 +1,9 @@
 package io.systole.cib.options;
 
-import static io.systole.cib.options.FactsDraft.choice;
-import static io.systole.cib.options.FactsDraft.number;
-import static io.systole.cib.options.FactsDraft.text;
-import static io.systole.cib.options.FactsDraft.time;
+import static io.systole.cib.options.OptionBuilder.choice;
+import static io.systole.cib.options.OptionBuilder.number;
+import static io.systole.cib.options.OptionBuilder.text;
+import static io.systole.cib.options.OptionBuilder.time;
 
 import com.google.common.collect.ImmutableSortedMap;
 import java.util.Optional;
@@ -79,14 +79,14 @@ public enum FencingOption implements CibOption {
 
   private static final ImmutableSortedMap<String, FencingOption> BY_WORD = byWord();
 
-  private final OptionFacts facts;
+  private final OptionDefinition facts;
 
-  FencingOption(FactsDraft draft) {
+  FencingOption(OptionBuilder draft) {
     this.facts = draft.facts();
   }
 
   @Override
-  public OptionFacts facts() {
+  public OptionDefinition facts() {
     return facts;
   }
 
@@ -103,17 +103,17 @@ public enum FencingOption implements CibOption {
     return byWord.buildOrThrow();
   }
 
-  private static FactsDraft action(String action) {
+  private static OptionBuilder action(String action) {
     return text("pcmk_" + action + "_action", action)
         .means("The action that the agent receives in place of " + action + ".");
   }
 
-  private static FactsDraft timeout(String action) {
+  private static OptionBuilder timeout(String action) {
     return time("pcmk_" + action + "_timeout", "60s")
         .means("How long the action " + action + " may take.");
   }
 
-  private static FactsDraft retries(String action) {
+  private static OptionBuilder retries(String action) {
     return number("pcmk_" + action + "_retries", 2)
         .atLeast(1)
         .means("How often the action " + action + " is tried within its timeout.");

@@ -1,11 +1,11 @@
 package io.systole.cib.options;
 
-import static io.systole.cib.options.FactsDraft.choice;
-import static io.systole.cib.options.FactsDraft.date;
-import static io.systole.cib.options.FactsDraft.flag;
-import static io.systole.cib.options.FactsDraft.score;
-import static io.systole.cib.options.FactsDraft.text;
-import static io.systole.cib.options.FactsDraft.time;
+import static io.systole.cib.options.OptionBuilder.choice;
+import static io.systole.cib.options.OptionBuilder.date;
+import static io.systole.cib.options.OptionBuilder.flag;
+import static io.systole.cib.options.OptionBuilder.score;
+import static io.systole.cib.options.OptionBuilder.text;
+import static io.systole.cib.options.OptionBuilder.time;
 
 /**
  * The options of an {@code <op>}, given as attributes or meta-attributes (Pacemaker Explained,
@@ -70,14 +70,14 @@ public enum OperationOption implements CibOption {
           .adviseAgainst()
           .means("Whether the status records the operation while it runs."));
 
-  private final OptionFacts facts;
+  private final OptionDefinition facts;
 
-  OperationOption(FactsDraft draft) {
+  OperationOption(OptionBuilder draft) {
     this.facts = draft.facts();
   }
 
   @Override
-  public OptionFacts facts() {
+  public OptionDefinition facts() {
     return facts;
   }
 }

@@ -1,12 +1,12 @@
 package io.systole.cib.options;
 
-import static io.systole.cib.options.FactsDraft.choice;
-import static io.systole.cib.options.FactsDraft.date;
-import static io.systole.cib.options.FactsDraft.flag;
-import static io.systole.cib.options.FactsDraft.number;
-import static io.systole.cib.options.FactsDraft.score;
-import static io.systole.cib.options.FactsDraft.text;
-import static io.systole.cib.options.FactsDraft.time;
+import static io.systole.cib.options.OptionBuilder.choice;
+import static io.systole.cib.options.OptionBuilder.date;
+import static io.systole.cib.options.OptionBuilder.flag;
+import static io.systole.cib.options.OptionBuilder.number;
+import static io.systole.cib.options.OptionBuilder.score;
+import static io.systole.cib.options.OptionBuilder.text;
+import static io.systole.cib.options.OptionBuilder.time;
 
 /**
  * The meta-attributes of resources (Pacemaker Explained, "Resource Meta-Attributes", "Clone
@@ -179,14 +179,14 @@ public enum ResourceOption implements CibOption {
           .atLeast(0)
           .means("Of a promotable clone: how many instances of one node may be promoted."));
 
-  private final OptionFacts facts;
+  private final OptionDefinition facts;
 
-  ResourceOption(FactsDraft draft) {
+  ResourceOption(OptionBuilder draft) {
     this.facts = draft.facts();
   }
 
   @Override
-  public OptionFacts facts() {
+  public OptionDefinition facts() {
     return facts;
   }
 }

@@ -1,6 +1,6 @@
 package io.systole.cib.rules;
 
-import io.systole.cib.values.Span;
+import io.systole.cib.values.IsoDuration;
 import java.util.Optional;
 
 /** An ISO 8601 interval: two moments, or a moment and a duration before or after it. */
@@ -14,18 +14,19 @@ public record Interval(Moment start, Moment end) {
   public static Optional<Interval> read(String text, Moment now) {
     int slash = text.indexOf('/');
     String first = slash < 0 ? text : text.substring(0, slash);
-    Optional<Span> before = Span.read(first);
+    Optional<IsoDuration> before = IsoDuration.read(first);
     if (slash < 0) {
       return before.flatMap(now::plus).map(end -> new Interval(now, end));
     }
     String second = text.substring(slash + 1);
     Optional<Moment> end = Moment.read(second, now.local().toLocalDate());
     if (before.isPresent()) {
-      Span back = before.get().negated();
+      IsoDuration back = before.get().negated();
       return end.flatMap(to -> to.plus(back).map(from -> new Interval(from, to)));
     }
     Optional<Moment> start = Moment.read(first, now.local().toLocalDate());
-    Optional<Moment> after = Span.read(second).flatMap(span -> start.flatMap(s -> s.plus(span)));
+    Optional<Moment> after =
+        IsoDuration.read(second).flatMap(span -> start.flatMap(s -> s.plus(span)));
     return start.flatMap(from -> end.or(() -> after).map(to -> new Interval(from, to)));
   }
 }

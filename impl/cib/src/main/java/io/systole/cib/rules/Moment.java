@@ -1,6 +1,6 @@
 package io.systole.cib.rules;
 
-import io.systole.cib.values.Span;
+import io.systole.cib.values.IsoDuration;
 import io.systole.cib.values.Values;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
@@ -170,7 +170,7 @@ public record Moment(LocalDateTime local, int offsetSeconds) {
   }
 
   /** Adds a duration, which may be negative, by the calendar; empty if out of range. */
-  public Optional<Moment> plus(Span span) {
+  public Optional<Moment> plus(IsoDuration span) {
     try {
       return valid(
           local

@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import io.systole.cib.Finding;
-import io.systole.cib.check.Identities;
+import io.systole.cib.check.IdChecks;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.Optional;
@@ -57,7 +57,7 @@ public final class CibSchemas {
    */
   public ImmutableList<Finding> judge(Element document, GrammarName name) {
     boolean tagsAreFree = name.compareTo(GrammarName.V3_3) >= 0;
-    ImmutableList<Finding> identities = Identities.check(document, tagsAreFree);
+    ImmutableList<Finding> identities = IdChecks.check(document, tagsAreFree);
     ImmutableList<Finding> grammatical = grammar(name).judge(document);
     if (identities.isEmpty()) {
       return grammatical;

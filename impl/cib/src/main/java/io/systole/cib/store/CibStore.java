@@ -61,8 +61,8 @@ public final class CibStore {
   }
 
   /** A store for the configurations that are set aside in this folder. */
-  public AsideStore aside() {
-    return new AsideStore(files);
+  public SetAsideStore aside() {
+    return new SetAsideStore(files);
   }
 
   /** Saves {@code stored} as the newest generation. */

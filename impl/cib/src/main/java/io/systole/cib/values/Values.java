@@ -155,7 +155,7 @@ public final class Values {
             : OptionalLong.of(LongMath.saturatedMultiply(count, micros));
       }
     }
-    return Span.parseSeconds(text).stream()
+    return IsoDuration.parseSeconds(text).stream()
         .map(s -> LongMath.saturatedMultiply(s, 1_000_000))
         .findFirst();
   }

@@ -62,7 +62,7 @@ final class PatchsetTest {
 
   private static Object treeOrRefusal(Cib before, ImmutableList<PatchChange> changes) {
     try {
-      return Patching.apply(before.root(), changes);
+      return PatchApplier.apply(before.root(), changes);
     } catch (EditRefused e) {
       return e.result();
     }

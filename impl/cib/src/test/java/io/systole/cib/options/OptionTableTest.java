@@ -18,7 +18,7 @@ final class OptionTableTest {
   @EnumSource
   void everyRowIsWhole(OptionScope scope) {
     for (CibOption option : scope.options()) {
-      OptionFacts facts = option.facts();
+      OptionDefinition facts = option.facts();
       assertTrue(facts.meaning().endsWith("."), option::word);
       assertTrue(
           facts.standard().isEmpty() || facts.accepts(facts.standard()),

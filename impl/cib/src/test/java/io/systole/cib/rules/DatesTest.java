@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.cib.values.Span;
+import io.systole.cib.values.IsoDuration;
 import io.systole.xml.Element;
 import java.time.ZoneOffset;
 import java.util.Optional;
@@ -93,13 +93,13 @@ class DatesTest {
     "P1M, 2592000"
   })
   void readsSpans(String text, long seconds) {
-    assertEquals(OptionalLong.of(seconds), Span.parseSeconds(text));
+    assertEquals(OptionalLong.of(seconds), IsoDuration.parseSeconds(text));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "P", "PT", "P1", "P1Z", "P1YM", "1D", "P1D2", "P-1D"})
   void refusesWhatIsNoSpan(String text) {
-    assertEquals(OptionalLong.empty(), Span.parseSeconds(text));
+    assertEquals(OptionalLong.empty(), IsoDuration.parseSeconds(text));
   }
 
   @ParameterizedTest

@@ -27,7 +27,8 @@ final class Cmap implements AutoCloseable {
   private static final Pattern NODE_KEY =
       Pattern.compile("nodelist\\.node\\.(\\d+)\\.(nodeid|name|ring\\d_addr)");
 
-  private static final Library LIBRARY = Library.open("libcmap.so.4", Handles.install("libcmap4"));
+  private static final Library LIBRARY =
+      Library.open("libcmap.so.4", CorosyncLibraries.install("libcmap4"));
   private static final WordFunction INITIALIZE = new WordFunction(LIBRARY, "cmap_initialize_map");
   private static final WordFunction GET_COUNTER = new WordFunction(LIBRARY, "cmap_get_uint64");
   private static final WordFunction SET_TEXT = new WordFunction(LIBRARY, "cmap_set_string");
@@ -45,7 +46,7 @@ final class Cmap implements AutoCloseable {
 
   private Cmap(Arena arena, int map) throws CorosyncException {
     this.arena = arena;
-    Memory pointer = Memory.of(arena, Long.BYTES);
+    NativeBuffer pointer = NativeBuffer.of(arena, Long.BYTES);
     INITIALIZE.check(pointer.address(), map);
     this.handle = pointer.bytes().getLong(0);
   }
@@ -77,7 +78,7 @@ final class Cmap implements AutoCloseable {
 
   /** Reads a number of 64 bits, if the key exists. */
   OptionalLong counter(String key) throws CorosyncException {
-    Memory value = Memory.of(arena, Long.BYTES);
+    NativeBuffer value = NativeBuffer.of(arena, Long.BYTES);
     return found(key, GET_COUNTER.call(handle, text(key), value.address()))
         ? OptionalLong.of(value.bytes().getLong(0))
         : OptionalLong.empty();
@@ -119,10 +120,10 @@ final class Cmap implements AutoCloseable {
 
   private Collection<Map<String, String>> nodeEntries() throws CorosyncException {
     Map<String, Map<String, String>> byPlace = new TreeMap<>();
-    Memory pointer = Memory.of(arena, Long.BYTES);
+    NativeBuffer pointer = NativeBuffer.of(arena, Long.BYTES);
     ITERATE.check(handle, text(NODES), pointer.address());
     long iterator = pointer.bytes().getLong(0);
-    Memory key = Memory.of(arena, KEY_BYTES);
+    NativeBuffer key = NativeBuffer.of(arena, KEY_BYTES);
     while (CsError.of(NEXT.call(handle, iterator, key.address())) == CsError.OK) {
       Matcher parts = NODE_KEY.matcher(key.text());
       if (parts.matches()) {
@@ -139,14 +140,14 @@ final class Cmap implements AutoCloseable {
   }
 
   int number(String key) throws CorosyncException {
-    Memory value = Memory.of(arena, Integer.BYTES);
+    NativeBuffer value = NativeBuffer.of(arena, Integer.BYTES);
     GET_NUMBER.check(handle, text(key), value.address());
     return value.bytes().getInt(0);
   }
 
   private Optional<String> string(String key) throws CorosyncException {
-    Memory value = Memory.of(arena, VALUE_BYTES);
-    Memory length = Memory.of(arena, Long.BYTES);
+    NativeBuffer value = NativeBuffer.of(arena, VALUE_BYTES);
+    NativeBuffer length = NativeBuffer.of(arena, Long.BYTES);
     length.bytes().putLong(0, VALUE_BYTES);
     return found(key, GET.call(handle, text(key), value.address(), length.address()))
         ? Optional.of(value.text())
@@ -154,6 +155,6 @@ final class Cmap implements AutoCloseable {
   }
 
   private long text(String text) {
-    return Memory.of(arena, text).address();
+    return NativeBuffer.of(arena, text).address();
   }
 }

@@ -76,7 +76,7 @@ public final class CorosyncEngine implements ClusterEngine {
   private volatile boolean running = true;
 
   /** The loop's handles to Corosync, apart from those of the groups. */
-  private record Connection(Quorum quorum, Nodes nodes, int node) {}
+  private record Connection(Quorum quorum, CorosyncNodeNames nodes, int node) {}
 
   private CorosyncEngine(NodeName self, ImmutableSet<String> shared, Duration patience) {
     this.self = self;
@@ -103,7 +103,7 @@ public final class CorosyncEngine implements ClusterEngine {
     engine.loop.start();
     await(engine.opened, "Corosync on node " + self);
     try {
-      LongerConsensus.restoreAbandoned();
+      ConsensusTimeout.restoreAbandoned();
     } catch (CorosyncException | IOException e) {
       LOG.log(Level.WARNING, "cannot check Corosync''s consensus time: {0}", e.getMessage());
     }
@@ -115,7 +115,7 @@ public final class CorosyncEngine implements ClusterEngine {
     load(CorosyncEngine::poll);
     load(Cpg::load);
     load(Quorum::load);
-    load(Nodes::read);
+    load(CorosyncNodeNames::read);
     for (Class<?> host :
         ImmutableList.of(
             CorosyncEngine.class,
@@ -201,7 +201,7 @@ public final class CorosyncEngine implements ClusterEngine {
   @Override
   public void setPatient(boolean patient) throws EngineException {
     try {
-      LongerConsensus.set(patient);
+      ConsensusTimeout.set(patient);
     } catch (CorosyncException e) {
       throw new EngineException(String.valueOf(e.getMessage()), e);
     }
@@ -252,7 +252,7 @@ public final class CorosyncEngine implements ClusterEngine {
     return quorum;
   }
 
-  Nodes nodes() {
+  CorosyncNodeNames nodes() {
     return connection().nodes();
   }
 
@@ -387,7 +387,7 @@ public final class CorosyncEngine implements ClusterEngine {
   }
 
   private static Connection tryToConnect() throws CorosyncException {
-    Nodes nodes = Nodes.read();
+    CorosyncNodeNames nodes = CorosyncNodeNames.read();
     Quorum quorum = Quorum.open();
     try {
       return new Connection(quorum, nodes, quorum.localNode());

@@ -15,8 +15,8 @@ public final class CorosyncShutdown {
   /** Returns the reason if Corosync could not be asked, or has refused. */
   public static Optional<String> request() {
     try (Arena arena = Arena.ofConfined()) {
-      Library library = Library.open("libcfg.so.7", Handles.install("libcfg7"));
-      Memory pointer = Memory.of(arena, Long.BYTES);
+      Library library = Library.open("libcfg.so.7", CorosyncLibraries.install("libcfg7"));
+      NativeBuffer pointer = NativeBuffer.of(arena, Long.BYTES);
       new WordFunction(library, "corosync_cfg_initialize").check(pointer.address(), 0);
       long handle = pointer.bytes().getLong(0);
       try {

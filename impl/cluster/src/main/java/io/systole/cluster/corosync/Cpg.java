@@ -27,7 +27,8 @@ final class Cpg implements AutoCloseable {
   /** {@code struct iovec}: an address and a length. */
   private static final int VECTOR_BYTES = 2 * Long.BYTES;
 
-  private static final Library LIBRARY = Library.open("libcpg.so.4", Handles.install("libcpg4"));
+  private static final Library LIBRARY =
+      Library.open("libcpg.so.4", CorosyncLibraries.install("libcpg4"));
   private static final WordFunction INITIALIZE = new WordFunction(LIBRARY, "cpg_model_initialize");
   private static final WordFunction FINALIZE = new WordFunction(LIBRARY, "cpg_finalize");
   private static final WordFunction FD_GET = new WordFunction(LIBRARY, "cpg_fd_get");
@@ -39,10 +40,10 @@ final class Cpg implements AutoCloseable {
   /** Callbacks run on the thread that dispatches, so one set of them serves all connections. */
   private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
 
-  private static final Memory CALLBACKS = callbacks();
+  private static final NativeBuffer CALLBACKS = callbacks();
 
   private final Arena arena = Arena.ofConfined();
-  private final Memory name;
+  private final NativeBuffer name;
   private final long handle;
   private final int fd;
 
@@ -77,8 +78,8 @@ final class Cpg implements AutoCloseable {
     record Ring(int creator, long sequence, ImmutableList<Integer> nodes) implements News {}
   }
 
-  private static Memory callbacks() {
-    Memory model = Memory.of(Arena.global(), MODEL_BYTES);
+  private static NativeBuffer callbacks() {
+    NativeBuffer model = NativeBuffer.of(Arena.global(), MODEL_BYTES);
     model
         .bytes()
         .putInt(0, MODEL_V1)
@@ -90,7 +91,7 @@ final class Cpg implements AutoCloseable {
   }
 
   private Cpg(String group) throws CorosyncException {
-    Memory result = Memory.of(arena, Long.BYTES);
+    NativeBuffer result = NativeBuffer.of(arena, Long.BYTES);
     try {
       INITIALIZE.check(result.address(), MODEL_V1, CALLBACKS.address());
       handle = result.bytes().getLong(0);
@@ -105,7 +106,7 @@ final class Cpg implements AutoCloseable {
       throw new IllegalArgumentException(
           "a group's name of " + bytes.length + " bytes is too long");
     }
-    name = Memory.of(arena, Integer.BYTES + MAX_NAME);
+    name = NativeBuffer.of(arena, Integer.BYTES + MAX_NAME);
     name.bytes().putInt(0, bytes.length).put(Integer.BYTES, bytes);
   }
 
@@ -133,7 +134,7 @@ final class Cpg implements AutoCloseable {
   /** Sends to the group in agreed order. Returns whether Corosync accepted the frame. */
   boolean multicast(byte[] frame) throws CorosyncException {
     try (Arena message = Arena.ofConfined()) {
-      Memory vector = Memory.of(message, VECTOR_BYTES + frame.length);
+      NativeBuffer vector = NativeBuffer.of(message, VECTOR_BYTES + frame.length);
       vector.bytes().putLong(vector.address() + VECTOR_BYTES).putLong(frame.length).put(frame);
       return MULTICAST.attempt(handle, TYPE_AGREED, vector.address(), 1);
     }
@@ -142,7 +143,7 @@ final class Cpg implements AutoCloseable {
   /** Returns all events that have arrived since the last call. */
   ImmutableList<News> dispatch() throws CorosyncException {
     try {
-      boolean _ = DISPATCH.attempt(handle, Handles.DISPATCH_ALL);
+      boolean _ = DISPATCH.attempt(handle, CorosyncLibraries.DISPATCH_ALL);
       return ImmutableList.copyOf(NEWS.get());
     } finally {
       NEWS.get().clear();
@@ -162,7 +163,7 @@ final class Cpg implements AutoCloseable {
     long _ = given.word(); // the group
     int node = given.number();
     int pid = given.number();
-    ByteBuffer message = Memory.at(given.word(), given.word());
+    ByteBuffer message = NativeBuffer.at(given.word(), given.word());
     byte[] frame = new byte[message.remaining()];
     message.get(frame);
     NEWS.get().add(new News.Message(node, pid, frame));
@@ -178,7 +179,7 @@ final class Cpg implements AutoCloseable {
     long _ = given.word(); // the handle
     WordCallback.RingId ring = given.ring();
     long count = given.number();
-    ByteBuffer list = Memory.at(given.word(), count * Integer.BYTES);
+    ByteBuffer list = NativeBuffer.at(given.word(), count * Integer.BYTES);
     ImmutableList.Builder<Integer> nodes = ImmutableList.builder();
     while (list.hasRemaining()) {
       nodes.add(list.getInt());
@@ -188,7 +189,7 @@ final class Cpg implements AutoCloseable {
 
   /** Reads an address list from the callback's next two arguments: a pointer and a length. */
   private static ImmutableList<Address> addresses(Arguments given) {
-    ByteBuffer list = Memory.at(given.word(), given.word() * ADDRESS_BYTES);
+    ByteBuffer list = NativeBuffer.at(given.word(), given.word() * ADDRESS_BYTES);
     ImmutableList.Builder<Address> all = ImmutableList.builder();
     while (list.hasRemaining()) {
       all.add(new Address(list.getInt(), list.getInt(), list.getInt()));

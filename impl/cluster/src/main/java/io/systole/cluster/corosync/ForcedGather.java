@@ -54,7 +54,7 @@ final class ForcedGather {
       if (settings.has("quorum.device.model")) {
         throw new CorosyncException("the cluster has a quorum device");
       }
-      if (!lost.containsAll(peers) && !LongerConsensus.isInForce(settings)) {
+      if (!lost.containsAll(peers) && !ConsensusTimeout.isInForce(settings)) {
         throw new CorosyncException("the consensus time is too short for a slow node");
       }
       Map<Integer, NodeName> ids = Maps.filterValues(settings.readNodes(), peers::contains);

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
-import io.systole.cluster.Packing;
+import io.systole.cluster.MessageCompression;
 import io.systole.cluster.ring.Frames;
 import io.systole.cluster.ring.GroupProcess;
 import io.systole.cluster.ring.Ring;
@@ -311,7 +311,7 @@ final class JoinedGroup implements ClusterEngine.Group {
       Optional<byte[]> message =
           frames.computeIfAbsent(sender, _ -> new Frames(XmlLimits.MESSAGE.maxBytes())).add(frame);
       if (message.isPresent()) {
-        byte[] word = Packing.unpack(message.get(), XmlLimits.MESSAGE.maxBytes());
+        byte[] word = MessageCompression.unpack(message.get(), XmlLimits.MESSAGE.maxBytes());
         step(new RingGroupEvent.Received(sender, RingMessageCodec.decode(word)));
       }
     } catch (IOException | Frames.MalformedException | RingMessageCodec.MalformedException e) {
@@ -353,7 +353,7 @@ final class JoinedGroup implements ClusterEngine.Group {
               + XmlLimits.MESSAGE.maxBytes()
               + ", the most that nodes accept from each other");
     } else {
-      outbox.addAll(Frames.cut(Packing.pack(message)));
+      outbox.addAll(Frames.cut(MessageCompression.pack(message)));
     }
   }
 

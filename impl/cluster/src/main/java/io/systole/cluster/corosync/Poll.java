@@ -20,9 +20,9 @@ final class Poll implements AutoCloseable {
   private static final WordFunction CLOSE = new WordFunction(LIBC, "close");
 
   private final Arena arena = Arena.ofShared();
-  private final Memory one = Memory.of(arena, Long.BYTES);
-  private final Memory counter = Memory.of(arena, Long.BYTES);
-  private Memory set = Memory.of(arena, POLLFD_BYTES);
+  private final NativeBuffer one = NativeBuffer.of(arena, Long.BYTES);
+  private final NativeBuffer counter = NativeBuffer.of(arena, Long.BYTES);
+  private NativeBuffer set = NativeBuffer.of(arena, POLLFD_BYTES);
   private final int wakeup;
   private boolean open = true;
 
@@ -45,7 +45,7 @@ final class Poll implements AutoCloseable {
     boolean[] ready = new boolean[fds.length];
     int last = fds.length * POLLFD_BYTES;
     if (set.bytes().capacity() <= last) {
-      set = Memory.of(arena, 2 * last);
+      set = NativeBuffer.of(arena, 2 * last);
     }
     ByteBuffer entries = set.bytes();
     for (int i = 0; i <= fds.length; i++) {

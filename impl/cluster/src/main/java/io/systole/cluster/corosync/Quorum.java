@@ -22,7 +22,7 @@ final class Quorum implements AutoCloseable {
   private static final int INFO_QUORUM = 6 * Integer.BYTES;
 
   private static final Library QUORUM =
-      Library.open("libquorum.so.5", Handles.install("libquorum5"));
+      Library.open("libquorum.so.5", CorosyncLibraries.install("libquorum5"));
   private static final WordFunction INITIALIZE =
       new WordFunction(QUORUM, "quorum_model_initialize");
   private static final WordFunction FINALIZE = new WordFunction(QUORUM, "quorum_finalize");
@@ -31,7 +31,7 @@ final class Quorum implements AutoCloseable {
   private static final WordFunction DISPATCH = new WordFunction(QUORUM, "quorum_dispatch");
 
   private static final Library VOTES =
-      Library.open("libvotequorum.so.8", Handles.install("libvotequorum8"));
+      Library.open("libvotequorum.so.8", CorosyncLibraries.install("libvotequorum8"));
   private static final WordFunction VOTES_INITIALIZE =
       new WordFunction(VOTES, "votequorum_initialize");
   private static final WordFunction VOTES_FINALIZE = new WordFunction(VOTES, "votequorum_finalize");
@@ -40,10 +40,11 @@ final class Quorum implements AutoCloseable {
   /** Callbacks run on the thread that dispatches, so one set of them serves all connections. */
   private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
 
-  private static final Memory CALLBACKS = callbacks();
+  private static final NativeBuffer CALLBACKS = callbacks();
 
   /** {@code votequorum_callbacks_t}: three null pointers. The library may read this structure. */
-  private static final Memory NO_VOTE_CALLBACKS = Memory.of(Arena.global(), 3 * Long.BYTES);
+  private static final NativeBuffer NO_VOTE_CALLBACKS =
+      NativeBuffer.of(Arena.global(), 3 * Long.BYTES);
 
   private final Arena arena = Arena.ofConfined();
   private final long handle;
@@ -58,15 +59,15 @@ final class Quorum implements AutoCloseable {
   record News(int creator, long sequence, boolean quorate) {}
 
   /** Sets no callback for the node list: groups receive that list in order with their messages. */
-  private static Memory callbacks() {
-    Memory model = Memory.of(Arena.global(), MODEL_BYTES);
+  private static NativeBuffer callbacks() {
+    NativeBuffer model = NativeBuffer.of(Arena.global(), MODEL_BYTES);
     model.bytes().putInt(0, MODEL_V1).putLong(8, WordCallback.of(Quorum::onQuorum));
     return model;
   }
 
   private Quorum() throws CorosyncException {
-    Memory pointer = Memory.of(arena, Long.BYTES);
-    Memory number = Memory.of(arena, Integer.BYTES);
+    NativeBuffer pointer = NativeBuffer.of(arena, Long.BYTES);
+    NativeBuffer number = NativeBuffer.of(arena, Integer.BYTES);
     try {
       INITIALIZE.check(pointer.address(), MODEL_V1, CALLBACKS.address(), number.address());
       handle = pointer.bytes().getLong(0);
@@ -101,7 +102,7 @@ final class Quorum implements AutoCloseable {
   /** Returns all quorum reports that have arrived since the last call. */
   ImmutableList<News> dispatch() throws CorosyncException {
     try {
-      boolean _ = DISPATCH.attempt(handle, Handles.DISPATCH_ALL);
+      boolean _ = DISPATCH.attempt(handle, CorosyncLibraries.DISPATCH_ALL);
       return ImmutableList.copyOf(NEWS.get());
     } finally {
       NEWS.get().clear();
@@ -119,7 +120,7 @@ final class Quorum implements AutoCloseable {
 
   private int info(int field) throws CorosyncException {
     try (Arena call = Arena.ofConfined()) {
-      Memory info = Memory.of(call, INFO_BYTES);
+      NativeBuffer info = NativeBuffer.of(call, INFO_BYTES);
       VOTES_INFO.check(votes, 0, info.address());
       return info.bytes().getInt(field);
     }

@@ -58,7 +58,7 @@ final class WordCallback {
       if (!BY_REFERENCE) {
         return new RingId(number(), word());
       }
-      ByteBuffer ring = Memory.at(word(), 2 * Long.BYTES);
+      ByteBuffer ring = NativeBuffer.at(word(), 2 * Long.BYTES);
       return new RingId(ring.getInt(0), ring.getLong(Long.BYTES));
     }
   }

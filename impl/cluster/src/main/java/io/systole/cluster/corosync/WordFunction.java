@@ -1,17 +1,17 @@
 package io.systole.cluster.corosync;
 
 import io.systole.posix.Library;
-import io.systole.posix.WordCall;
+import io.systole.posix.NativeIntCall;
 import java.lang.foreign.MemorySegment;
 
-/** A C function whose signature allows a call through {@link WordCall}. */
+/** A C function whose signature allows a call through {@link NativeIntCall}. */
 record WordFunction(String name, MemorySegment address) {
   WordFunction(Library library, String name) {
     this(name, library.address(name));
   }
 
   int call(long... arguments) {
-    return WordCall.call(name, address, arguments);
+    return NativeIntCall.call(name, address, arguments);
   }
 
   /** Calls a function of Corosync, and throws unless it succeeds. */

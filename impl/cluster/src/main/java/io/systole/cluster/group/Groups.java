@@ -143,7 +143,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     if (announced.size() < view.nodes().size()) {
       return Step.to(state.withPhase(new Transferring(view, announced)));
     }
-    return Transfer.complete(state, view, announced);
+    return StateTransfer.complete(state, view, announced);
   }
 
   private static Step<GroupsState, GroupsEffect> inAgreement(

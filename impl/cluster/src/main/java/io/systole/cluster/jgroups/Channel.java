@@ -31,7 +31,7 @@ final class Channel {
   private final JGroupsOptions options;
   private final Listener listener;
   private final ExtendedUUID address;
-  private final Keys keys;
+  private final PeerAdmission keys;
   private final JChannel channel;
   private final SendQueue outbox = new SendQueue();
   private final CountDownLatch entered = new CountDownLatch(1);
@@ -55,7 +55,7 @@ final class Channel {
     this.options = options;
     this.listener = listener;
     this.address = NodeAddress.of(options.self(), options.members().keySet());
-    this.keys = new Keys(options);
+    this.keys = new PeerAdmission(options);
     this.channel = create();
     this.sender =
         Thread.ofPlatform().daemon().name("cluster-send-" + options.self()).unstarted(this::send);
@@ -65,7 +65,7 @@ final class Channel {
     try {
       EncryptionLayer seal =
           new EncryptionLayer(new MessageCipher(options.key(), options.cluster()), keys);
-      JChannel made = new JChannel(Stack.of(options, seal));
+      JChannel made = new JChannel(JGroupsStack.of(options, seal));
       // The diagnostics handler would answer anyone, on an extra port.
       made.getProtocolStack().getTransport().getDiagnosticsHandler().setEnabled(false);
       made.addAddressGenerator(() -> address);

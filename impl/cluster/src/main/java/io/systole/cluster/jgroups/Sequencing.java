@@ -1,6 +1,6 @@
 package io.systole.cluster.jgroups;
 
-import io.systole.cluster.Packing;
+import io.systole.cluster.MessageCompression;
 import io.systole.cluster.group.GroupCodec;
 import io.systole.cluster.group.NodeMessage;
 import io.systole.cluster.group.NodeView;
@@ -59,7 +59,7 @@ final class Sequencing {
 
   private record Early(Address from, Envelope envelope) {}
 
-  private record Present(Roster roster, NodeView view) {}
+  private record Present(ViewMembers roster, NodeView view) {}
 
   Sequencing(Address self, Sink sink) {
     this.self = self;
@@ -68,7 +68,7 @@ final class Sequencing {
 
   /** Handles a new view from JGroups. */
   void entered(View view) {
-    Roster roster = new Roster(view);
+    ViewMembers roster = new ViewMembers(view);
     roster.strangers().forEach(this::reportStranger);
     if (!roster.holds(self)) {
       String reason = roster.strangers().getOrDefault(self, "it is not in the view");
@@ -102,7 +102,7 @@ final class Sequencing {
   void send(NodeName sender, NodeMessage message) throws GroupCodec.TooLargeException {
     Present here = present;
     if (here != null && here.view().id().equals(message.view())) {
-      byte[] payload = Packing.pack(GroupCodec.encode(message));
+      byte[] payload = MessageCompression.pack(GroupCodec.encode(message));
       Envelope envelope = Envelope.toOrder(message.view(), sender, payload);
       Address sequencer = here.roster().sequencer();
       if (sequencer.equals(self)) {
@@ -141,7 +141,7 @@ final class Sequencing {
 
   private void deliver(Envelope envelope) {
     try {
-      byte[] payload = Packing.unpack(envelope.payload(), XmlLimits.MESSAGE.maxBytes());
+      byte[] payload = MessageCompression.unpack(envelope.payload(), XmlLimits.MESSAGE.maxBytes());
       sink.delivered(envelope.sender(), GroupCodec.decode(payload));
     } catch (IOException | GroupCodec.MalformedException e) {
       LOG.log(

@@ -52,7 +52,7 @@ record Suspicion(ViewId view, NodeName suspect) {
     if (present == null) {
       return;
     }
-    Roster roster = new Roster(present);
+    ViewMembers roster = new ViewMembers(present);
     if (roster.holds(channel.getAddress()) && roster.nodes().has(view)) {
       List<Address> suspects = new ArrayList<>(present.getMembers());
       suspects.removeIf(member -> !roster.name(member).equals(Optional.of(suspect)));

@@ -1,7 +1,7 @@
 package io.systole.cluster.ring;
 
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.cluster.Packing;
+import io.systole.cluster.MessageCompression;
 import io.systole.kernel.Cause;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Runner;
@@ -34,7 +34,8 @@ public final class RingTraining {
     Ring both = new Ring(new RingId(1, first), ImmutableSortedSet.of(first, second));
     both.nodes().forEach(node -> group.join(new GroupProcess(node, 1), both));
     group.toAll(new RingGroupEvent.SendRequested(Element.of("rehearsal")));
-    Element longMessage = Element.of("rehearsal", "text", "x".repeat(Packing.LEAST_BYTES));
+    Element longMessage =
+        Element.of("rehearsal", "text", "x".repeat(MessageCompression.LEAST_BYTES));
     if (packs) {
       group.toAll(new RingGroupEvent.SendRequested(longMessage));
     }
@@ -93,9 +94,10 @@ public final class RingTraining {
 
   private static RingMessage overTheWire(RingMessage message) {
     try {
-      byte[] frame = Frames.cut(Packing.pack(RingMessageCodec.encode(message))).getFirst();
+      byte[] frame =
+          Frames.cut(MessageCompression.pack(RingMessageCodec.encode(message))).getFirst();
       byte[] packed = new Frames(Frames.MAX_BYTES).add(frame).orElseThrow();
-      return RingMessageCodec.decode(Packing.unpack(packed, Frames.MAX_BYTES));
+      return RingMessageCodec.decode(MessageCompression.unpack(packed, Frames.MAX_BYTES));
     } catch (IOException | Frames.MalformedException | RingMessageCodec.MalformedException e) {
       throw new IllegalStateException("cannot read our own message", e);
     }

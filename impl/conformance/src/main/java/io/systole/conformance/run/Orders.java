@@ -1,7 +1,7 @@
 package io.systole.conformance.run;
 
 import io.systole.kernel.OcfResult;
-import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.CanonicalJson;
 import io.systole.kernel.trace.Json;
 import io.systole.kernel.trace.JsonException;
 import io.systole.protocol.executor.OperationOrder;
@@ -22,7 +22,8 @@ final class Orders {
   static Value ofXml(Value operation) {
     try {
       return ofRecord(
-          new Value(Json.parse(Canonical.json(OperationOrder.parse(Xml.parse(operation.text()))))));
+          new Value(
+              Json.parse(CanonicalJson.json(OperationOrder.parse(Xml.parse(operation.text()))))));
     } catch (XmlException | JsonException | IllegalArgumentException _) {
       return Value.of("invalid", operation);
     }

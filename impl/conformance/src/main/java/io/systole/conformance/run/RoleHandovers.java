@@ -7,7 +7,7 @@ import io.systole.cib.secrets.SecretNames;
 import io.systole.conformance.run.Ledger.Fact;
 import io.systole.conformance.run.Ledger.Subject;
 import io.systole.conformance.run.Ledger.Weight;
-import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.CanonicalJson;
 import io.systole.xml.Element;
 import java.util.HashSet;
 import java.util.List;
@@ -213,7 +213,8 @@ final class RoleHandovers implements Check {
   }
 
   private static Fact edit(Line line, Value change, Value edit) {
-    String digest = Canonical.digest(Value.of("epoch", change.at("epoch"), "edit", edit).json());
+    String digest =
+        CanonicalJson.digest(Value.of("epoch", change.at("epoch"), "edit", edit).json());
     return new Subject(line.node(), CONTROLLER, "edit", digest).is(NOTHING);
   }
 

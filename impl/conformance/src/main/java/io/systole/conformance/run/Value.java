@@ -8,7 +8,7 @@ import com.google.common.collect.Sets;
 import com.google.common.primitives.Longs;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.CanonicalJson;
 import io.systole.kernel.trace.Json;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -163,6 +163,6 @@ record Value(Json json) {
 
   @Override
   public String toString() {
-    return Canonical.json(json);
+    return CanonicalJson.json(json);
   }
 }

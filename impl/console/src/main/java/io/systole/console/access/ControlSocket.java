@@ -4,7 +4,7 @@ import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.admin.Version;
 import io.systole.console.http.Limits;
-import io.systole.ipc.Access;
+import io.systole.ipc.AccessPolicy;
 import io.systole.ipc.Credentials;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
@@ -45,8 +45,8 @@ public final class ControlSocket implements ServerHandler {
           ServerOptions.of(node.socket(ROLE), ROLE, Version.build())
               .with(
                   node.group().isPresent()
-                      ? Access.withGroup(node.group().get())
-                      : Access.ownerAndRoot()),
+                      ? AccessPolicy.withGroup(node.group().get())
+                      : AccessPolicy.ownerAndRoot()),
           new ControlSocket(logins, tokens, linkOfKey));
     } catch (IOException e) {
       throw new AdminException(
@@ -67,7 +67,7 @@ public final class ControlSocket implements ServerHandler {
   }
 
   Element answer(Element request, Credentials caller) throws AdminException {
-    boolean forAll = Access.ownerAndRoot().allows(caller);
+    boolean forAll = AccessPolicy.ownerAndRoot().allows(caller);
     String user = request.attribute("user", caller.user());
     if (!forAll && !user.equals(caller.user())) {
       throw new AdminException(

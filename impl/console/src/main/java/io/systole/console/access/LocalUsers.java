@@ -1,8 +1,8 @@
 package io.systole.console.access;
 
-import io.systole.ipc.Access;
+import io.systole.ipc.AccessPolicy;
 import io.systole.posix.Accounts;
-import io.systole.posix.Memberships;
+import io.systole.posix.GroupMembershipCache;
 import io.systole.posix.PosixException;
 import java.io.IOException;
 import java.util.Optional;
@@ -19,15 +19,16 @@ public interface LocalUsers {
   Optional<String> uid(String name) throws IOException;
 
   /** Asks the system. Root and the owner of the console need no look-up, and count as 0. */
-  static LocalUsers of(Access access) {
+  static LocalUsers of(AccessPolicy access) {
     return name -> {
       if (name.equals("root") || name.equals(access.owner())) {
         return Optional.of("0");
       }
       try {
-        return switch (Memberships.system().of(name)) {
-          case Memberships.Groups.Unknown unknown -> throw new IOException(unknown.reason());
-          case Memberships.Groups.Known groups ->
+        return switch (GroupMembershipCache.system().of(name)) {
+          case GroupMembershipCache.Groups.Unknown unknown ->
+              throw new IOException(unknown.reason());
+          case GroupMembershipCache.Groups.Known groups ->
               Accounts.user(name)
                   .filter(_ -> access.group().filter(groups.names()::contains).isPresent())
                   .map(user -> Long.toString(user.id()));

@@ -4,7 +4,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
 import io.systole.console.http.Limits;
 import io.systole.console.http.Refusal;
-import io.systole.node.access.LoginRules;
+import io.systole.node.access.LoginThrottle;
 import io.systole.node.access.RemoteAccounts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,7 +24,7 @@ public final class Logins {
   private final LocalUsers local;
   private final Optional<RemoteAccounts> accounts;
   private final Optional<Tokens> tokens;
-  private final LoginRules rules;
+  private final LoginThrottle rules;
   private final Grants links;
   private final Grants sessions;
   private final CountDownLatch first = new CountDownLatch(1);
@@ -43,7 +43,7 @@ public final class Logins {
     this.local = local;
     this.accounts = accounts;
     this.tokens = tokens;
-    rules = new LoginRules(nanoClock);
+    rules = new LoginThrottle(nanoClock);
     links = new Grants(nanoClock, Limits.LINK, Limits.LINK);
     sessions = new Grants(nanoClock, Limits.IDLE_SESSION, Limits.LONGEST_SESSION);
   }
@@ -68,7 +68,7 @@ public final class Logins {
 
   /** Checks a password by the rules of remote access, and returns the key of a new session. */
   public String byPassword(String name, String password, InetAddress from) throws AdminException {
-    try (LoginRules.Place place = rules.connected(from).orElseThrow(Logins::crowded)) {
+    try (LoginThrottle.Place place = rules.connected(from).orElseThrow(Logins::crowded)) {
       await(place.turn());
       try {
         if (place.delay().isPositive()) {

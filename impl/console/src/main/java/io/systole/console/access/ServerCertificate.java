@@ -4,7 +4,7 @@ import com.google.common.hash.Hashing;
 import com.google.common.net.InetAddresses;
 import io.systole.admin.AdminException;
 import io.systole.node.access.CertificateFile;
-import io.systole.node.access.RenewingContext;
+import io.systole.node.access.ReloadingSslContext;
 import io.systole.node.access.SelfSigned;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
@@ -76,7 +76,7 @@ public record ServerCertificate(Path folder) {
   /** The context for each new connection. It follows the files. */
   public Supplier<SSLContext> context() throws AdminException {
     try {
-      return new RenewingContext(
+      return new ReloadingSslContext(
           new NodeConfiguration.Certificates(certificate(), key(), certificate()));
     } catch (IOException | GeneralSecurityException e) {
       throw unusable(e);

@@ -13,7 +13,7 @@ import io.systole.console.http.Response;
 import io.systole.console.web.ChangeEvents;
 import io.systole.console.web.Request;
 import io.systole.console.web.Route;
-import io.systole.node.secrets.HiddenSecrets;
+import io.systole.node.secrets.SecretRedactor;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ public final class Api {
             part ->
                 part instanceof Element xml
                     ? Request.withoutSecrets(xml)
-                    : HiddenSecrets.in(part)));
+                    : SecretRedactor.in(part)));
   }
 
   /** A misspelt field must not be ignored. */

@@ -41,7 +41,7 @@ import io.systole.admin.timeline.Timeline;
 import io.systole.admin.view.Visibility;
 import io.systole.admin.why.Reasons;
 import io.systole.cib.CibSection;
-import io.systole.cib.secrets.Shown;
+import io.systole.cib.secrets.Redacted;
 import io.systole.console.http.Fields;
 import io.systole.console.web.Cluster;
 import io.systole.console.web.Request;
@@ -85,12 +85,13 @@ final class Questions {
               "/constraints",
               "constraint list",
               request ->
-                  ConstraintList.of(Shown.of(cib(request)), request.fields().optional("subject")),
+                  ConstraintList.of(
+                      Redacted.of(cib(request)), request.fields().optional("subject")),
               "subject"),
           Question.of(
               "/fence-levels",
               "fence-level list",
-              request -> FenceLevelList.of(Shown.of(cib(request)))),
+              request -> FenceLevelList.of(Redacted.of(cib(request)))),
           Question.of(
               "/fence-history",
               "fence-history",
@@ -100,7 +101,7 @@ final class Questions {
           Question.of("/acls", "acl list", request -> AclList.of(request.session().cib())),
           Question.of(
               "/secrets", "secret list", request -> SecretList.ofThisNode(request.session())),
-          Question.of("/alerts", "alert list", request -> AlertList.of(Shown.of(cib(request)))),
+          Question.of("/alerts", "alert list", request -> AlertList.of(Redacted.of(cib(request)))),
           Question.of(
               "/options",
               "options",

@@ -17,7 +17,7 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslHandler;
-import io.systole.node.access.LoginRules;
+import io.systole.node.access.LoginThrottle;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -90,7 +90,7 @@ public final class HttpListener implements AutoCloseable {
     @Override
     protected void initChannel(SocketChannel client) {
       InetAddress from = client.remoteAddress().getAddress();
-      InetAddress network = LoginRules.network(from);
+      InetAddress network = LoginThrottle.network(from);
       if (!hasPlaceFor(network)) {
         var _ = client.close();
         return;

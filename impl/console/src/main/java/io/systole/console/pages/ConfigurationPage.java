@@ -15,7 +15,7 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.admin.status.ResourceList;
 import io.systole.cib.configuration.ConfigurationDiff;
-import io.systole.cib.secrets.Shown;
+import io.systole.cib.secrets.Redacted;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ final class ConfigurationPage {
       return Page.live("Configuration", element(visit.value("element")));
     }
     List<ConstraintList.Constraint> constraints =
-        ConstraintList.of(Shown.of(cib), Optional.empty()).constraints();
+        ConstraintList.of(Redacted.of(cib), Optional.empty()).constraints();
     List<ClusterStatus.Resource> resources = ResourceList.of(now.status()).resources();
     return Page.live(
         "Configuration",
@@ -245,7 +245,7 @@ final class ConfigurationPage {
             .findFirst()
             .orElseThrow(() -> AdminException.noSuch("element", id, List.of()));
     Optional<ConstraintList.Constraint> constraint =
-        ConstraintList.of(Shown.of(cib), Optional.empty()).constraints().stream()
+        ConstraintList.of(Redacted.of(cib), Optional.empty()).constraints().stream()
             .filter(one -> one.id().equals(whole.id()))
             .findFirst();
     return all(

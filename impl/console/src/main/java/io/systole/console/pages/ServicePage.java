@@ -23,7 +23,7 @@ import io.systole.admin.why.Reasons;
 import io.systole.admin.why.ScoreTable;
 import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.cib.options.SetKind;
-import io.systole.cib.secrets.Shown;
+import io.systole.cib.secrets.Redacted;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.health.HealthState;
@@ -65,7 +65,7 @@ final class ServicePage {
   Page page() throws AdminException {
     Reasons reasons = now.reasons(id);
     List<ConstraintList.Constraint> constraints =
-        ConstraintList.of(Shown.of(now.configuration()), Optional.of(id)).constraints();
+        ConstraintList.of(Redacted.of(now.configuration()), Optional.of(id)).constraints();
     Optional<Service> service = now.states().around(members.isEmpty() ? id : members.getFirst());
     List<ClusterStatus.Failure> failures = now.failures(id);
     String name = service.map(Service::id).orElse(id);

@@ -12,7 +12,7 @@ import io.systole.console.http.Fields;
 import io.systole.console.http.Incoming;
 import io.systole.console.http.Limits;
 import io.systole.console.http.Refusal;
-import io.systole.node.secrets.HiddenSecrets;
+import io.systole.node.secrets.SecretRedactor;
 import io.systole.xml.Element;
 import java.util.Objects;
 import java.util.Optional;
@@ -119,7 +119,7 @@ public final class Request implements AutoCloseable {
 
   public static Element withoutSecrets(Element element) {
     // The digests of parameters would let passwords be guessed.
-    return (Element) HiddenSecrets.in(new Redaction(_ -> false).of(element));
+    return (Element) SecretRedactor.in(new Redaction(_ -> false).of(element));
   }
 
   /**

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.admin.AdminException;
 import io.systole.console.http.Limits;
 import io.systole.console.http.Refusal;
-import io.systole.ipc.Access;
-import io.systole.node.access.LoginRules;
+import io.systole.ipc.AccessPolicy;
+import io.systole.node.access.LoginThrottle;
 import io.systole.node.access.RemoteAccounts;
 import io.systole.posix.Accounts;
 import io.systole.posix.PrivateFiles;
@@ -97,7 +97,7 @@ class LoginsTest {
   void afterAWrongPasswordItsAddressWaits() throws Exception {
     assertEquals(401, status(() -> logins.byPassword("alice", "wrong", HERE)));
     assertEquals(429, status(this::alice));
-    clock.addAndGet(LoginRules.FIRST_DELAY.toNanos());
+    clock.addAndGet(LoginThrottle.FIRST_DELAY.toNanos());
     assertTrue(isValid(alice()));
     assertEquals(401, status(() -> logins.byPassword("alice:1000", AclNode.PASSWORD, HERE)));
   }
@@ -180,7 +180,7 @@ class LoginsTest {
 
   @Test
   void theSystemAdmitsRootTheOwnerAndTheGroup() throws Exception {
-    LocalUsers users = LocalUsers.of(new Access("keeper", Optional.of("daemon")));
+    LocalUsers users = LocalUsers.of(new AccessPolicy("keeper", Optional.of("daemon")));
     assertEquals(Optional.of("0"), users.uid("root"));
     assertEquals(Optional.of("0"), users.uid("keeper"));
     assertEquals(

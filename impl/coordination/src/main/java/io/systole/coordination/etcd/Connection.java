@@ -12,9 +12,11 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** Tracks one connection's memory and timeouts for {@link Connections}, on the port's thread. */
+/**
+ * Tracks one connection's memory and timeouts for {@link ConnectionLimiter}, on the port's thread.
+ */
 final class Connection {
-  private final Connections all;
+  private final ConnectionLimiter all;
   private final Channel channel;
 
   /** For each reason to wait for this client, the time at which the wait began; oldest first. */
@@ -30,7 +32,7 @@ final class Connection {
   private long activeNanos = System.nanoTime();
   private boolean closed;
 
-  Connection(Connections all, Channel channel) {
+  Connection(ConnectionLimiter all, Channel channel) {
     this.all = all;
     this.channel = channel;
     await(this);
@@ -97,7 +99,7 @@ final class Connection {
     return new Caller(token, certifiedName.get(), local, needsLeader);
   }
 
-  Connections all() {
+  ConnectionLimiter all() {
     return all;
   }
 

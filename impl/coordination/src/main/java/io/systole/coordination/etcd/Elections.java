@@ -50,7 +50,7 @@ record Elections(WatchHub hub) {
                 Shape.WAITING,
                 ELECTION + "Campaign",
                 queue,
-                (calls, request) -> QueuePlace.join(calls, hub, request))
+                (calls, request) -> LockWaiter.join(calls, hub, request))
             .at("election/campaign"),
         plain(ELECTION + "Proclaim", proclaim, Elections::proclaim, "election/proclaim"),
         plain(ELECTION + "Resign", proclaim, Elections::resign, "election/resign"),
@@ -65,7 +65,7 @@ record Elections(WatchHub hub) {
 
   private CompletableFuture<LockResponse> lock(StoreCalls calls, QueueRequest request)
       throws StoreException {
-    CompletableFuture<CampaignResponse> turn = QueuePlace.join(calls, hub, request);
+    CompletableFuture<CampaignResponse> turn = LockWaiter.join(calls, hub, request);
     CompletableFuture<LockResponse> answer =
         turn.thenApply(first ->
             LockResponse.newBuilder()
@@ -126,7 +126,7 @@ record Elections(WatchHub hub) {
   private static CompletableFuture<LeaderResponse> leader(StoreCalls calls, LeaderRequest request)
       throws StoreException {
     return calls
-        .range(QueuePlace.first(request.getName()).build())
+        .range(LockWaiter.first(request.getName()).build())
         .thenApply(found -> {
           if (found.getKvsCount() == 0) {
             throw NO_LEADER.failure();
@@ -139,7 +139,7 @@ record Elections(WatchHub hub) {
   }
 
   /** Reports each new leader and each new value. A slow client receives only the latest state. */
-  private static final class Observer implements Conversation {
+  private static final class Observer implements CallHandler {
     private final StoreCalls calls;
     private final WatchHub hub;
     private final Responses out;
@@ -156,7 +156,7 @@ record Elections(WatchHub hub) {
     @Override
     public void request(Message request) throws StoreException {
       ByteString name = ((LeaderRequest) request).getName();
-      out.endOnFailure(calls.range(QueuePlace.first(name).build()).thenRun(() -> begin(name)));
+      out.endOnFailure(calls.range(LockWaiter.first(name).build()).thenRun(() -> begin(name)));
     }
 
     @Override
@@ -168,7 +168,7 @@ record Elections(WatchHub hub) {
     private void begin(ByteString name) {
       if (!cancelled) {
         Store _ = hub.advance();
-        watcher = Optional.of(WatchHub.Watcher.of(QueuePlace.queue(name), () -> look(name)));
+        watcher = Optional.of(WatchHub.Watcher.of(LockWaiter.queue(name), () -> look(name)));
         watcher.ifPresent(hub::add);
         look(name);
       }
@@ -180,7 +180,7 @@ record Elections(WatchHub hub) {
         return;
       }
       Store store = calls.server().committed();
-      QueuePlace.find(store, QueuePlace.first(name))
+      LockWaiter.find(store, LockWaiter.first(name))
           .filter(leader -> leader.getModRevision() != reported)
           .ifPresent(leader -> {
             reported = leader.getModRevision();

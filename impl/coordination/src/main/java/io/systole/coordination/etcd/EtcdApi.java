@@ -45,7 +45,7 @@ public final class EtcdApi {
   private final Optional<Logins> logins;
   private final WatchHub hub;
   private final LeaderGuard guard;
-  private final Probes probes;
+  private final HealthEndpoints probes;
   private final Map<String, EtcdMethod> byPath = new HashMap<>();
 
   /**
@@ -67,7 +67,7 @@ public final class EtcdApi {
     this.logins = logins;
     this.hub = new WatchHub(unrestricted.server(), loop);
     this.guard = new LeaderGuard(unrestricted.server());
-    this.probes = new Probes(unrestricted.server(), loop, site, hub);
+    this.probes = new HealthEndpoints(unrestricted.server(), loop, site, hub);
     for (EtcdMethod method :
         Iterables.concat(
             keyMethods(),
@@ -87,7 +87,7 @@ public final class EtcdApi {
     return Optional.ofNullable(byPath.get(path));
   }
 
-  Probes probes() {
+  HealthEndpoints probes() {
     return probes;
   }
 
@@ -100,13 +100,13 @@ public final class EtcdApi {
   }
 
   /** Begins a call, before its request is read. Call it on the port's thread. */
-  OpenCall open(EtcdMethod method, Caller caller, Connection connection, CallAnswers out)
+  OpenCall open(EtcdMethod method, Caller caller, Connection connection, ResponseWriter out)
       throws StoreException {
     StoreCalls all =
         new StoreCalls(
             unrestricted.server(), unrestricted.cluster(), "", ByteString.EMPTY, caller.local());
     StoreCalls calls = method.isPublic() ? all : restrict(all, caller, connection);
-    Supplier<Conversation> start = () -> method.open().apply(calls, out);
+    Supplier<CallHandler> start = () -> method.open().apply(calls, out);
     return new OpenCall(
         method, loop, out, caller.needsLeader() ? () -> guard.guarded(method, out, start) : start);
   }

@@ -21,7 +21,7 @@ record EtcdMethod(
     ImmutableList<String> json,
     Shape shape,
     Message request,
-    BiFunction<StoreCalls, Responses, Conversation> open) {
+    BiFunction<StoreCalls, Responses, CallHandler> open) {
   /** The numbers of requests and answers in a call. */
   enum Shape {
     /** One request and one answer. */
@@ -63,7 +63,7 @@ record EtcdMethod(
       Shape shape,
       String grpc,
       Message request,
-      BiFunction<StoreCalls, Responses, Conversation> open) {
+      BiFunction<StoreCalls, Responses, CallHandler> open) {
     return new EtcdMethod(grpc, ImmutableList.of(), shape, request, open);
   }
 
@@ -90,7 +90,7 @@ record EtcdMethod(
     return isPublic() ? PortLimits.PUBLIC_REQUEST_BYTES : TransactionCheck.MAX_BYTES;
   }
 
-  private static final class Answering implements Conversation {
+  private static final class Answering implements CallHandler {
     private final Shape shape;
     private final StoreCalls calls;
     private final Handler<Message> handler;

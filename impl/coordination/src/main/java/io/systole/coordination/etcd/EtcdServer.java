@@ -50,10 +50,10 @@ public final class EtcdServer implements AutoCloseable {
           1, Thread.ofPlatform().daemon().name("etcd").factory(), NioIoHandler.newFactory());
   private final EtcdApi api;
   private final Optional<Supplier<SSLContext>> tls;
-  private final Connections connections;
+  private final ConnectionLimiter connections;
 
   private EtcdServer(EtcdApi api, Optional<Supplier<SSLContext>> tls, PortLimits limits) {
-    this.connections = new Connections(limits);
+    this.connections = new ConnectionLimiter(limits);
     this.api = api;
     this.tls = tls;
   }
@@ -85,7 +85,7 @@ public final class EtcdServer implements AutoCloseable {
       throw new IOException(
           "can't listen at " + address + ": " + bound.cause().getMessage(), bound.cause());
     }
-    long pause = Connections.SWEEP.toMillis();
+    long pause = ConnectionLimiter.SWEEP.toMillis();
     var _ =
         server.thread.scheduleWithFixedDelay(
             server.connections::sweep, pause, pause, TimeUnit.MILLISECONDS);

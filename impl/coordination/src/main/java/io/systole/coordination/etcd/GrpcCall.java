@@ -32,13 +32,13 @@ import java.util.zip.GZIPInputStream;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
 final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
-    implements CallAnswers.Encoding {
+    implements ResponseWriter.Encoding {
   private static final int HEAD = 1 + Integer.BYTES;
 
   private final EtcdApi api;
   private final Connection connection;
   private final Channel stream;
-  private final CallAnswers out;
+  private final ResponseWriter out;
   private final RequestBuffer received;
   private Optional<OpenCall> call = Optional.empty();
   private String compression = "";
@@ -50,7 +50,7 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
     this.api = api;
     this.connection = connection;
     this.stream = stream;
-    this.out = new CallAnswers(connection, stream.eventLoop(), this);
+    this.out = new ResponseWriter(connection, stream.eventLoop(), this);
     this.received = new RequestBuffer(connection);
   }
 

@@ -37,7 +37,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
   /** The call whose body is being read. */
   private Optional<OpenCall> reading = Optional.empty();
 
-  private record Exchange(JsonResponses answer, CallAnswers out) {
+  private record Exchange(JsonResponses answer, ResponseWriter out) {
     void close() {
       answer.close();
       out.close();
@@ -99,7 +99,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         api.method(uri.rawPath()).filter(_ -> head.method().equals(HttpMethod.POST));
     JsonResponses answer =
         new JsonResponses(channel, method.filter(EtcdMethod::hasManyAnswers).isPresent());
-    CallAnswers out = new CallAnswers(connection, channel.eventLoop(), answer);
+    ResponseWriter out = new ResponseWriter(connection, channel.eventLoop(), answer);
     exchange = Optional.of(new Exchange(answer, out));
     if (method.isEmpty()) {
       var _ =

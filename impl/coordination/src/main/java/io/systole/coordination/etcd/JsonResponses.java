@@ -24,7 +24,7 @@ import java.nio.charset.StandardCharsets;
  * port's thread may use it.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
-final class JsonResponses implements CallAnswers.Encoding {
+final class JsonResponses implements ResponseWriter.Encoding {
   static final String TYPE = "application/json";
 
   private static final JsonFormat.Printer PRINTER =
@@ -85,7 +85,7 @@ final class JsonResponses implements CallAnswers.Encoding {
     }
   }
 
-  void page(Probes.Page page) {
+  void page(HealthEndpoints.Page page) {
     whole(
         page.good() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE,
         page.type(),

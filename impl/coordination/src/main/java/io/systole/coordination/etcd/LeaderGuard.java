@@ -31,12 +31,12 @@ final class LeaderGuard {
   }
 
   /** Starts a call, or refuses it if the node has no quorum. */
-  Conversation guarded(EtcdMethod method, Responses out, Supplier<Conversation> start) {
+  CallHandler guarded(EtcdMethod method, Responses out, Supplier<CallHandler> start) {
     if (lacksQuorum(server.condition())) {
       out.end(CallStatus.NO_LEADER);
       return _ -> {};
     }
-    Conversation inner = start.get();
+    CallHandler inner = start.get();
     if (method.shape() == EtcdMethod.Shape.PLAIN) {
       return inner;
     }
@@ -45,7 +45,7 @@ final class LeaderGuard {
       stop = server.observe(this::check);
     }
     streams.add(out);
-    return new Conversation() {
+    return new CallHandler() {
       @Override
       public void request(Message request) throws StoreException {
         inner.request(request);

@@ -13,12 +13,12 @@ final class OpenCall {
 
   private final EtcdMethod method;
   private final Executor loop;
-  private final CallAnswers out;
-  private final Supplier<Conversation> start;
-  private Optional<Conversation> conversation = Optional.empty();
+  private final ResponseWriter out;
+  private final Supplier<CallHandler> start;
+  private Optional<CallHandler> conversation = Optional.empty();
 
   /** {@code start} runs on the server's thread, at the first request. */
-  OpenCall(EtcdMethod method, Executor loop, CallAnswers out, Supplier<Conversation> start) {
+  OpenCall(EtcdMethod method, Executor loop, ResponseWriter out, Supplier<CallHandler> start) {
     this.method = method;
     this.loop = loop;
     this.out = out;
@@ -51,11 +51,11 @@ final class OpenCall {
   /** Cancels the conversation when the call has ended, for whatever reason. */
   void cancel() {
     if (method.shape() != EtcdMethod.Shape.PLAIN) {
-      loop.execute(() -> conversation.ifPresent(Conversation::cancel));
+      loop.execute(() -> conversation.ifPresent(CallHandler::cancel));
     }
   }
 
-  private Conversation conversation() {
+  private CallHandler conversation() {
     conversation = conversation.or(() -> Optional.of(start.get()));
     return conversation.orElseThrow();
   }

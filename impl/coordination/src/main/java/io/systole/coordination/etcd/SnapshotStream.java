@@ -15,7 +15,7 @@ import java.util.Set;
  * Sends a snapshot as fast as the client reads. The store is immutable, so writes go on meanwhile.
  * Only the server's thread may use this class.
  */
-final class SnapshotStream implements Conversation {
+final class SnapshotStream implements CallHandler {
   /** The limit of concurrent snapshots, because each keeps an old store in memory. */
   static final int MAX_STREAMS = 4;
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * The watches of one call. A watch that is up to date gets its changes from the {@link WatchHub}. A
  * lagging watch reads them from the store's history, as fast as the client reads.
  */
-final class WatchStream implements Conversation {
+final class WatchStream implements CallHandler {
   private static final int MAX_WATCHES = 65_536;
   private static final long NO_WATCH = -1;
 

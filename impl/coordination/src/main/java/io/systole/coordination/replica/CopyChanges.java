@@ -42,12 +42,12 @@ final class CopyChanges {
   }
 
   /** Installs a fetched image. The results of pending commands are unknown afterwards. */
-  static Step<ReplicaState, StoreEffect> image(ReplicaState state, Copy other) {
+  static Step<ReplicaState, StoreEffect> image(ReplicaState state, StoreCopy other) {
     if (!wants(state, other.position())) {
       return Step.refuse(state, StoreRefusal.NOT_WANTED);
     }
     Position own = state.copy().position();
-    Copy copy = new Copy(Positions.taken(own, other.position()), other.store());
+    StoreCopy copy = new StoreCopy(Positions.taken(own, other.position()), other.store());
     ReplicaState next = state.with(copy, TreePMap.empty());
     return Positions.displaces(own, other.position())
         ? Step.to(next, new StoreEffect.SetAside(state.copy().store()), copy.saveWhole())
@@ -67,7 +67,8 @@ final class CopyChanges {
     }
     Jump jump = begun.jump();
     Store store = begun.contents().orElse(state.copy().store());
-    Copy copy = new Copy(at.build(), store.jumped(jump.getKnown(), jump.getEpochMillis()));
+    StoreCopy copy =
+        new StoreCopy(at.build(), store.jumped(jump.getKnown(), jump.getEpochMillis()));
     return Step.to(
         state.withoutRound().with(copy, TreePMap.empty()),
         begun.contents().isPresent()
@@ -79,7 +80,7 @@ final class CopyChanges {
   /** Applies a record, and adds the results of this node's commands to {@code carried}. */
   static ReplicaState applied(NodeName self, ReplicaState state, JournalRecord record) {
     ImmutableMap.Builder<Long, Applied> own = ImmutableMap.builder();
-    Copy copy =
+    StoreCopy copy =
         state
             .copy()
             .after(

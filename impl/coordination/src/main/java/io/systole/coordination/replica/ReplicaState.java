@@ -24,14 +24,14 @@ import org.pcollections.TreePMap;
  * @param carried the results of this node's commands that are in the copy but not committed yet
  */
 public record ReplicaState(
-    Copy copy,
+    StoreCopy copy,
     boolean inStep,
     ImmutableSortedSet<NodeName> out,
     Listing listing,
     Optional<View> view,
     Optional<ViewRound> round,
     TreePMap<Long, Applied> carried) {
-  public static ReplicaState of(Copy copy, Listing listing) {
+  public static ReplicaState of(StoreCopy copy, Listing listing) {
     return new ReplicaState(
         copy,
         false,
@@ -76,7 +76,7 @@ public record ReplicaState(
     return new ReplicaState(copy, inStep || serving, out, listing, view, Optional.of(now), carried);
   }
 
-  ReplicaState with(Copy next, TreePMap<Long, Applied> results) {
+  ReplicaState with(StoreCopy next, TreePMap<Long, Applied> results) {
     return new ReplicaState(next, inStep, out, listing, view, round, results);
   }
 

@@ -22,7 +22,7 @@ public sealed interface StoreEffect {
    * @param afterwards a message for the members of its round, or an empty message. It must be sent
    *     only when the record is on the disk, because the members rely on that
    */
-  record Save(JournalRecord record, Copy copy, ReplicaMessage afterwards)
+  record Save(JournalRecord record, StoreCopy copy, ReplicaMessage afterwards)
       implements StoreEffect, Durable {
     public boolean isWhole() {
       return record.getKindCase() == JournalRecord.KindCase.KIND_NOT_SET;

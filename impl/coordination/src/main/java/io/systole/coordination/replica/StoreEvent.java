@@ -42,7 +42,7 @@ public sealed interface StoreEvent {
   record RecordsFetched(ImmutableList<JournalRecord> records) implements StoreEvent {}
 
   /** Another replica has sent its whole copy. */
-  record ImageFetched(Copy copy) implements StoreEvent {}
+  record ImageFetched(StoreCopy copy) implements StoreEvent {}
 
   /**
    * An administrator begins a new era, by accepting this copy or restoring a snapshot.

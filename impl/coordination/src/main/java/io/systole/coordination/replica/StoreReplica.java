@@ -51,7 +51,7 @@ public record StoreReplica(NodeName self, long maxBytes)
           whenOpen(state, round -> new ReadProbes(self).begin(state, round, probe));
       case StoreEvent.RecordsFetched(var records) ->
           andAdvance(CopyChanges.records(self, state, records));
-      case StoreEvent.ImageFetched(Copy copy) -> andAdvance(CopyChanges.image(state, copy));
+      case StoreEvent.ImageFetched(StoreCopy copy) -> andAdvance(CopyChanges.image(state, copy));
       case StoreEvent.EraBegun begun -> CopyChanges.era(self, state, begun);
       case StoreEvent.Delivered(NodeName sender, ReplicaMessage message) ->
           state
@@ -157,7 +157,7 @@ public record StoreReplica(NodeName self, long maxBytes)
             .setDoubtful(false)
             .setAlone(round.members().size() == 1 || staysAlone)
             .build();
-    Copy copy = new Copy(position, state.copy().store());
+    StoreCopy copy = new StoreCopy(position, state.copy().store());
     return Step.to(
         state.with(copy, state.carried()).with(round.promising()),
         copy.save(
@@ -217,7 +217,7 @@ public record StoreReplica(NodeName self, long maxBytes)
   private Step<ReplicaState, StoreEffect> save(
       ReplicaState state, ViewRound round, JournalRecord record) {
     ReplicaState next = CopyChanges.applied(self, state, record);
-    Copy copy = next.copy();
+    StoreCopy copy = next.copy();
     long index = copy.position().getIndex();
     StoreEffect.Commit commit = new StoreEffect.Commit(index, copy.store(), next.carried());
     return Step.to(

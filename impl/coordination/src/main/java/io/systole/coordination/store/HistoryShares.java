@@ -33,7 +33,7 @@ public record HistoryShares(
   /** The share of an application, which may be empty. */
   public Share of(ByteString application) {
     Share share = byApplication.get(application);
-    return share == null ? new Share(application, Revisions.NO_EVENTS, 0) : share;
+    return share == null ? new Share(application, RevisionHistory.NO_EVENTS, 0) : share;
   }
 
   HistoryShares plus(ByteString application, KeyEvent event) {

@@ -30,7 +30,7 @@ public record ImageParts(ImagePart part, Rest rest) {
    * @param sentEvents how many events of the first revision are in earlier parts
    */
   public record Rest(
-      Revisions history,
+      RevisionHistory history,
       TreePMap<Long, LeaseRecord> leases,
       TreePMap<ByteString, KeyValue> keys,
       TreePMap<Long, Revision> revisions,
@@ -116,7 +116,7 @@ public record ImageParts(ImagePart part, Rest rest) {
     }
 
     private TreePMap<ByteString, KeyValue> keys(
-        TreePMap<ByteString, KeyValue> keys, Revisions history) {
+        TreePMap<ByteString, KeyValue> keys, RevisionHistory history) {
       for (KeyValue pair : keys.values()) {
         if (free <= 0) {
           return keys.tailMap(pair.getKey());
@@ -130,7 +130,7 @@ public record ImageParts(ImagePart part, Rest rest) {
       return TreePMap.empty(KeyRange.ORDER);
     }
 
-    private void event(KeyEvent event, Revisions history) {
+    private void event(KeyEvent event, RevisionHistory history) {
       boolean oldest = history.of(event.getKv().getKey()).lower(event) == null;
       KeyEvent sent = oldest ? event : event.toBuilder().clearPrevKv().build();
       part.addEvents(sent);

@@ -74,8 +74,8 @@ public record ImageReader(Store partial, long parts, PStack<KeyEvent> open, bool
         head.getEpoch(),
         Store.EMPTY.keys(),
         Leases.NONE,
-        Revisions.NONE.with(starts),
-        Room.EMPTY.with(new Applications(head.getLimits())));
+        RevisionHistory.NONE.with(starts),
+        Quotas.EMPTY.with(new Applications(head.getLimits())));
   }
 
   private static Store close(Store store, PStack<KeyEvent> events) {

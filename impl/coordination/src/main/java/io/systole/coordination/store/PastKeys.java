@@ -27,7 +27,7 @@ final class PastKeys extends AbstractCollection<KeyValue> {
   private PastKeys(Store store, KeyRange range, long revision) {
     this.store = store;
     this.range = range;
-    this.moment = Revisions.endOf(revision);
+    this.moment = RevisionHistory.endOf(revision);
   }
 
   static Collection<KeyValue> of(Store store, KeyRange range, long revision) throws StoreException {

@@ -43,7 +43,7 @@ public final class Retention {
       return store.with(trimUnconfigured(store.history()));
     }
     long limit = store.room().maxHistoryBytes();
-    Revisions history = store.history();
+    RevisionHistory history = store.history();
     while (history.bytes() > limit) {
       Optional<Ended> next = nextEnded(history);
       if (next.isEmpty()) {
@@ -61,13 +61,13 @@ public final class Retention {
 
   /** The events to remove: those of the chosen applications in one revision. */
   private record Ended(long revision, Predicate<ByteString> chosen) {
-    Revisions removeFrom(Revisions history, Applications applications) {
+    RevisionHistory removeFrom(RevisionHistory history, Applications applications) {
       return history.minus(revision, chosen, applications);
     }
   }
 
-  private static Revisions trimUnconfigured(Revisions all) {
-    Revisions history = all;
+  private static RevisionHistory trimUnconfigured(RevisionHistory all) {
+    RevisionHistory history = all;
     while (history.kept().size() > UNCONFIGURED_REVISIONS
         || (history.encodedBytes() > UNCONFIGURED_BYTES && history.kept().size() > 1)) {
       long oldest = history.kept().firstKey();
@@ -79,8 +79,9 @@ public final class Retention {
     return history;
   }
 
-  private static Revisions sweep(Revisions all, Applications applications, int mostEvents) {
-    Revisions history = all;
+  private static RevisionHistory sweep(
+      RevisionHistory all, Applications applications, int mostEvents) {
+    RevisionHistory history = all;
     long removed = 0;
     for (Optional<Ended> next = nextEnded(history);
         next.isPresent() && removed < mostEvents;
@@ -91,7 +92,7 @@ public final class Retention {
     return history;
   }
 
-  private static Optional<Ended> nextEnded(Revisions history) {
+  private static Optional<Ended> nextEnded(RevisionHistory history) {
     if (!history.kept().isEmpty() && history.kept().firstKey() < history.starts().common()) {
       return Optional.of(new Ended(history.kept().firstKey(), _ -> true));
     }

@@ -25,11 +25,12 @@ public record Store(
     long epoch,
     TreePMap<ByteString, KeyValue> keys,
     Leases leaseTable,
-    Revisions history,
-    Room room)
+    RevisionHistory history,
+    Quotas room)
     implements StoreBuilder.With {
   public static final Store EMPTY =
-      new Store(1, 0, TreePMap.empty(KeyRange.ORDER), Leases.NONE, Revisions.NONE, Room.EMPTY);
+      new Store(
+          1, 0, TreePMap.empty(KeyRange.ORDER), Leases.NONE, RevisionHistory.NONE, Quotas.EMPTY);
 
   /** The least number of revisions that a jump skips. */
   private static final long JUMP_REVISIONS = 1_000_000_000;
@@ -50,7 +51,7 @@ public record Store(
     for (KeyValue pair : image.getKeysList()) {
       store = store.with(pair);
     }
-    Revisions history = Revisions.NONE.with(HistoryStarts.at(image.getCompacted()));
+    RevisionHistory history = RevisionHistory.NONE.with(HistoryStarts.at(image.getCompacted()));
     for (Revision one : image.getHistoryList()) {
       history = history.plus(one, Applications.NONE);
     }
@@ -80,13 +81,13 @@ public record Store(
         next,
         keys,
         leaseTable.unstamped(),
-        Revisions.NONE.with(HistoryStarts.at(next)),
+        RevisionHistory.NONE.with(HistoryStarts.at(next)),
         room);
   }
 
   /** The present keys and leases alone, as a snapshot has them. */
   public Store withoutHistory() {
-    return at(revision, Revisions.NONE.with(HistoryStarts.at(revision)));
+    return at(revision, RevisionHistory.NONE.with(HistoryStarts.at(revision)));
   }
 
   public TreePMap<Long, LeaseRecord> leases() {
@@ -116,11 +117,11 @@ public record Store(
     return history.starts().of(range, room.applications());
   }
 
-  Store at(long next, Revisions changes) {
+  Store at(long next, RevisionHistory changes) {
     return withRevision(next).withHistory(changes);
   }
 
-  Store with(Revisions changes) {
+  Store with(RevisionHistory changes) {
     return at(revision, changes);
   }
 
@@ -133,11 +134,11 @@ public record Store(
         keys.plus(pair.getKey(), pair),
         (old == null ? leaseTable : leaseTable.detach(old)).attach(pair),
         history,
-        room.plus(pair.getKey(), Room.size(pair) - (old == null ? 0 : Room.size(old))));
+        room.plus(pair.getKey(), Quotas.size(pair) - (old == null ? 0 : Quotas.size(old))));
   }
 
   Store with(LeaseRecord lease) {
-    Room next = leases().containsKey(lease.getId()) ? room : room.plusLeases(lease.getUser(), 1);
+    Quotas next = leases().containsKey(lease.getId()) ? room : room.plusLeases(lease.getUser(), 1);
     return withLeaseTable(leaseTable.plus(lease)).withRoom(next);
   }
 
@@ -157,7 +158,7 @@ public record Store(
         keys.minus(pair.getKey()),
         leaseTable.detach(pair),
         history,
-        room.plus(pair.getKey(), -Room.size(pair)));
+        room.plus(pair.getKey(), -Quotas.size(pair)));
   }
 
   Store without(LeaseRecord lease) {

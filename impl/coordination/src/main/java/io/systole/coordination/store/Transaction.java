@@ -41,13 +41,13 @@ final class Transaction {
     if (changes.getEventsCount() == 0) {
       return store;
     }
-    Revisions history = store.history().plus(changes.build(), store.room().applications());
+    RevisionHistory history = store.history().plus(changes.build(), store.room().applications());
     return Retention.trim(store.at(changes.getNumber(), history));
   }
 
   /** Whether each application that has grown is still within its quota. */
   boolean fits(boolean socket) {
-    Room room = store.room();
+    Quotas room = store.room();
     return !room.applications().areConfigured()
         || changes.getEventsList().stream()
             .map(event -> room.applications().of(event.getKv().getKey()))

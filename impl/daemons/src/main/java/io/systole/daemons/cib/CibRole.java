@@ -60,9 +60,9 @@ public final class CibRole implements Role {
   private final FilesOpener opener;
   private final CibClients clients = new CibClients();
   private final HeldChanges held = new HeldChanges();
-  private final LastChanges lastChanges = new LastChanges(held::refuse);
+  private final ChangeOutcomes lastChanges = new ChangeOutcomes(held::refuse);
   private final ControllerNotices notices = new ControllerNotices(clients, held);
-  private final Requesters requesters = new Requesters(System.getProperty("user.name"));
+  private final RequestUsers requesters = new RequestUsers(System.getProperty("user.name"));
   private final RestrictedQuestions questions = new RestrictedQuestions();
   private Optional<Running> running = Optional.empty();
   private Optional<RemoteAccess> remote = Optional.empty();
@@ -83,10 +83,10 @@ public final class CibRole implements Role {
       RoleContext context,
       Runner<CibState, CibEvent, CibEffect> replica,
       CibWriter writer,
-      DiskWatch disk,
+      CibWriteMonitor disk,
       CibHistory history,
       AbandonedChanges abandoned,
-      KeptAnswer answer,
+      CachedAnswer answer,
       EngineLink engine) {
 
     CibState state() {
@@ -131,10 +131,10 @@ public final class CibRole implements Role {
                 context,
                 replica,
                 new CibWriter(context, store, copies, this::publishNotices),
-                new DiskWatch(context, this::diskChanged),
+                new CibWriteMonitor(context, this::diskChanged),
                 history,
                 new AbandonedChanges(context, this::state, this::proposeOwn),
-                new KeptAnswer(context, () -> state().copy().cib()),
+                new CachedAnswer(context, () -> state().copy().cib()),
                 join(context)));
     RemoteAccess access = new RemoteAccess(context, new FromRemote(context));
     access.follow(initial.copy().cib().root());

@@ -17,7 +17,7 @@ final class CibWriter implements AutoCloseable {
   private final CibStore store;
   private final Platform.Worker thread;
   private final Optional<CheckpointKeeper> copies;
-  private final AsideKeeper aside;
+  private final SetAsideConfigurations aside;
   private final ChangeWarmUp warmUp;
 
   /** Whether the last write failed, so that a lasting failure is logged once. Loop only. */
@@ -30,11 +30,11 @@ final class CibWriter implements AutoCloseable {
     this.context = context;
     this.store = store;
     this.thread = context.platform().worker("cib-store");
-    this.aside = new AsideKeeper(context, store.aside(), thread, asideChanged);
+    this.aside = new SetAsideConfigurations(context, store.aside(), thread, asideChanged);
     this.warmUp = new ChangeWarmUp(context.platform()::warmUp);
   }
 
-  AsideKeeper aside() {
+  SetAsideConfigurations aside() {
     return aside;
   }
 

@@ -27,7 +27,7 @@ final class ControllerNotices {
   }
 
   /** Sends a new subscriber all notices that differ from those of a healthy replica. */
-  void subscribed(Cib cib, DiskWatch disk) {
+  void subscribed(Cib cib, CibWriteMonitor disk) {
     if (held.any()) {
       clients.notifyController(held.event(), cib);
     }
@@ -39,7 +39,7 @@ final class ControllerNotices {
     }
   }
 
-  void diskChanged(Cib cib, DiskWatch disk) {
+  void diskChanged(Cib cib, CibWriteMonitor disk) {
     clients.notifyController(CibMessages.diskState(disk.fault()), cib);
   }
 

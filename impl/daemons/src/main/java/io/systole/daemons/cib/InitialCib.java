@@ -8,7 +8,7 @@ import io.systole.cib.store.SaveResult;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.node.disk.Checkpoints;
-import io.systole.node.disk.NewCib;
+import io.systole.node.disk.CibTemplate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -35,7 +35,7 @@ final class InitialCib {
     String time = Instant.ofEpochMilli(context.platform().nowMillis()).toString();
     Path aside = folder(context).resolve("before-" + time + ".xml");
     StoredCib wanted =
-        new ChangedCibFile(checkpoints.get(), store, aside, context.log()).obey(stored);
+        new CibFileAdopter(checkpoints.get(), store, aside, context.log()).obey(stored);
     if (!wanted.equals(stored)) {
       history.add(
           new CibHistory.Source("cib.xml", context.node().value(), Optional.empty()),
@@ -48,18 +48,18 @@ final class InitialCib {
   /** The first CIB of a new cluster, if its setup has asked for one and there is no other CIB. */
   static StoredCib ofNewCluster(Path folder, Checkpoints copies, CibStore store, StoredCib found)
       throws RoleException {
-    if (!NewCib.isRequested(folder)) {
+    if (!CibTemplate.isRequested(folder)) {
       return found;
     }
     try {
       StoredCib first = found;
       if (found.equals(StoredCib.NOTHING) && copies.look() != Checkpoints.Finding.SIGNED) {
-        first = new StoredCib(NewCib.cib(), StoredCib.BEFORE_ALL, StoredCib.BEFORE_ALL);
+        first = new StoredCib(CibTemplate.cib(), StoredCib.BEFORE_ALL, StoredCib.BEFORE_ALL);
         if (store.save(first) instanceof SaveResult.Failed failed) {
           throw new RoleException(failed.reason() + "; " + failed.remedy());
         }
       }
-      NewCib.withdraw(folder);
+      CibTemplate.withdraw(folder);
       return first;
     } catch (IOException e) {
       throw new RoleException("the first CIB can't be stored: " + e + "; check the disk", e);

@@ -27,13 +27,13 @@ import java.util.List;
 final class AlertSender implements AutoCloseable {
 
   private final RoleContext context;
-  private final AlertRuns runs;
+  private final AlertRunner runs;
   private Cib cib = Cib.empty();
 
   AlertSender(RoleContext context) {
     this.context = context;
     this.runs =
-        new AlertRuns(
+        new AlertRunner(
             context.platform().agents()::alert, context.loop(), context.log(), context.build());
   }
 

@@ -11,7 +11,7 @@ import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.Subscribers;
-import io.systole.daemons.snapshots.StateKeeper;
+import io.systole.daemons.snapshots.StateSnapshotRecorder;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
@@ -59,7 +59,7 @@ final class ControllerShell implements AutoCloseable {
   private final EventJournal journal;
   private final EventRecorder events;
   private final RevertWatch revert;
-  private final StateKeeper states;
+  private final StateSnapshotRecorder states;
   private final HoldKeeper holds;
   private final KeyedTimers<Timer> timers;
   private final List<IpcRequest> leaving = new ArrayList<>();
@@ -107,7 +107,7 @@ final class ControllerShell implements AutoCloseable {
     this.journal = context.platform().journal(ControllerRole.NAME);
     this.events = new EventRecorder(context, journal);
     this.revert = new RevertWatch(context, journal, this::isDc);
-    this.states = new StateKeeper(context, () -> machine.state().join().dc());
+    this.states = new StateSnapshotRecorder(context, () -> machine.state().join().dc());
     this.services = new DaemonClients(context, this::handle, alerts, events);
     this.holds = new HoldKeeper(context, services.cib(), this::isDc);
     this.startState = new OwnStartState(context, services.cib());
@@ -119,7 +119,7 @@ final class ControllerShell implements AutoCloseable {
                 .executor()
                 .watches()
                 .before(
-                    new RestAnswer(
+                    new DcIdleAnswer(
                         machine::state,
                         timers,
                         new AgentAnswers(context, new LocalAnswers(context)))));

@@ -19,7 +19,7 @@ import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
-import io.systole.node.FencingMeans;
+import io.systole.node.ExpectedFenceDevices;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.xml.Element;
@@ -230,11 +230,11 @@ final class DurationKeeper implements AutoCloseable {
 
   private long withoutDelay(Fenced one) {
     Duration delay =
-        FencingMeans.of(
-                List.of(FencingMeans.configuration(cib, cibSeconds, context.node())),
+        ExpectedFenceDevices.of(
+                List.of(ExpectedFenceDevices.configuration(cib, cibSeconds, context.node())),
                 one.target(),
                 Set.of())
-            .map(FencingMeans::meanDelay)
+            .map(ExpectedFenceDevices::meanDelay)
             .orElse(Duration.ZERO);
     return Math.max(0, one.took().minus(delay).toMillis());
   }

@@ -10,8 +10,8 @@ import io.systole.coordination.etcd.EtcdServer;
 import io.systole.coordination.etcd.Logins;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.node.access.CertificateFile;
+import io.systole.node.access.ReloadingSslContext;
 import io.systole.node.access.RemoteAccounts;
-import io.systole.node.access.RenewingContext;
 import io.systole.node.config.CoordinationSettings;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -32,7 +32,7 @@ final class EtcdPort {
   private final CoordinationSettings settings;
   private final StoreCalls calls;
   private Optional<EtcdServer> server = Optional.empty();
-  private Optional<RenewingContext> tls = Optional.empty();
+  private Optional<ReloadingSslContext> tls = Optional.empty();
   private String whyClosed = "it was not opened yet";
 
   EtcdPort(RoleContext context, CoordinationSettings settings, StoreCalls calls) {
@@ -48,7 +48,7 @@ final class EtcdPort {
       tls =
           settings.certificates().isEmpty()
               ? Optional.empty()
-              : Optional.of(new RenewingContext(settings.certificates().get()));
+              : Optional.of(new ReloadingSslContext(settings.certificates().get()));
       EtcdApi.Site site = new EtcdApi.Site(() -> urls(address), settings.maxBytes());
       EtcdApi api = new EtcdApi(calls, task -> context.loop().handle("call", task), site, logins());
       server =
@@ -76,7 +76,7 @@ final class EtcdPort {
 
   private List<String> warnings() {
     List<String> warnings = new ArrayList<>();
-    tls.flatMap(RenewingContext::fault).ifPresent(warnings::add);
+    tls.flatMap(ReloadingSslContext::fault).ifPresent(warnings::add);
     Instant now = Instant.ofEpochMilli(context.platform().nowMillis());
     for (CertificateFile file :
         settings

@@ -5,7 +5,7 @@ import com.google.protobuf.ByteString;
 import io.systole.coordination.JournalMark;
 import io.systole.coordination.SnapshotFile;
 import io.systole.coordination.StoreJournal;
-import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.store.Store;
 import io.systole.daemons.runtime.RoleContext;
@@ -46,7 +46,7 @@ final class ReplicaDisk {
   private volatile boolean closed;
 
   interface Listener {
-    void opened(Copy copy);
+    void opened(StoreCopy copy);
 
     /** This record and all before it are on the disk. */
     void saved(StoreEffect.Save save);
@@ -109,7 +109,7 @@ final class ReplicaDisk {
             PrivateFiles.folder(folder).resolveSibling(CoordinationRole.NAME + ".mark"))) {
       StoreJournal.Opened opened = open();
       try (StoreJournal journal = opened.journal()) {
-        Copy copy = checked(opened.copy(), mark);
+        StoreCopy copy = checked(opened.copy(), mark);
         journal.append(List.of(copy.savePosition()));
         mark.write(copy.position());
         report(() -> listener.opened(copy));
@@ -138,12 +138,12 @@ final class ReplicaDisk {
       context.log().warning(e.getMessage() + ". It is kept as " + kept + ".");
       Files.deleteIfExists(kept);
       Files.createLink(kept, file);
-      Copy copy = e.readable().orElse(Copy.EMPTY).inDoubt();
+      StoreCopy copy = e.readable().orElse(StoreCopy.EMPTY).inDoubt();
       return new StoreJournal.Opened(new StoreJournal(file, copy), copy);
     }
   }
 
-  private Copy checked(Copy copy, JournalMark mark) {
+  private StoreCopy checked(StoreCopy copy, JournalMark mark) {
     if (!copy.position().getDoubtful() && mark.isAheadOf(copy.position())) {
       context
           .log()

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import io.systole.cluster.EngineListener;
 import io.systole.coordination.StoreServer;
-import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreReplica;
 import io.systole.coordination.store.Store;
@@ -172,7 +172,7 @@ final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk
   }
 
   @Override
-  public void opened(Copy copy) {
+  public void opened(StoreCopy copy) {
     server.reset(copy);
     network.join(this);
     listDisplaced();
@@ -202,7 +202,7 @@ final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk
     if (!stopped) {
       network.leave();
       // The copy in memory may be ahead of the journal, which is read again.
-      server.reset(Copy.EMPTY);
+      server.reset(StoreCopy.EMPTY);
       server.left(reason);
       var _ = context.loop().after(RETRY, "join", this::join);
     }

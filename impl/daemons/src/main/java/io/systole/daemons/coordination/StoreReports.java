@@ -5,7 +5,7 @@ import com.google.common.collect.Ordering;
 import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import io.systole.coordination.StoreCondition;
-import io.systole.coordination.store.Room;
+import io.systole.coordination.store.Quotas;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.StoreWire.Application;
 import io.systole.coordination.wire.StoreWire.LeaseRecord;
@@ -57,7 +57,7 @@ final class StoreReports {
   /** Not for the event loop: the time grows with the number of applications and leases. */
   static Element usage(Store store) {
     Element.Builder usage = Element.builder("usage");
-    Room room = store.room();
+    Quotas room = store.room();
     Set<ByteString> prefixes =
         Sets.union(room.used().keySet(), store.history().shares().byApplication().keySet());
     Ordering<ByteString> bySize = Ordering.from(Comparator.comparingLong(room::usedBy));

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.systole.coordination.SnapshotFile;
 import io.systole.coordination.store.ImageReader;
-import io.systole.coordination.store.Room;
+import io.systole.coordination.store.Quotas;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.StoreWire.ImagePart;
 import io.systole.ipc.IpcError;
@@ -93,7 +93,7 @@ final class StoreTransfers {
     }
     reader = reader.plus(part);
     long bytes = Math.max(part.getHead().getBytes(), reader.partial().bytes());
-    if (bytes > Room.withReserves(maxBytes)) {
+    if (bytes > Quotas.withReserves(maxBytes)) {
       throw new Refused(
           "full",
           "the snapshot has "

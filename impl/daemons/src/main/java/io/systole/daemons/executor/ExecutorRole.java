@@ -105,14 +105,14 @@ public final class ExecutorRole implements Role {
             context,
             new RemoteNodes.Local(descriptions, reports, () -> parts().local()),
             connections);
-    Operations.Site site =
-        new Operations.Site(
+    RunningAgents.Site site =
+        new RunningAgents.Site(
             (order, call) ->
                 call.agent().isConnection()
                     ? remote.perform(order)
                     : pauses.watch(call, agents.start(call), () -> {}),
             descriptions,
-            Optional.of(new Operations.Machine(agents, open)),
+            Optional.of(new RunningAgents.Machine(agents, open)),
             agents::watcher,
             Secrets.remembered(context.configuration()));
     var runner =

@@ -55,7 +55,7 @@ final class ExecutorShell implements NodeExecutor {
   private final NodeName node;
   private final ExecutorStore store;
   private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner;
-  private final Operations operations;
+  private final RunningAgents operations;
   private final Validations validations;
   private final OpenWatches watches;
   private final AgentTraces traces;
@@ -76,7 +76,7 @@ final class ExecutorShell implements NodeExecutor {
       NodeName node,
       ExecutorStore store,
       Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner,
-      Operations.Site site) {
+      RunningAgents.Site site) {
 
     /** The parts for a remote node, whose steps are not written to a trace. */
     static Parts untraced(
@@ -84,7 +84,7 @@ final class ExecutorShell implements NodeExecutor {
         NodeName node,
         ExecutorStore store,
         ExecutorState state,
-        Operations.Site site) {
+        RunningAgents.Site site) {
       return new Parts(
           node,
           store,
@@ -112,7 +112,7 @@ final class ExecutorShell implements NodeExecutor {
     this.validations = new Validations(context, parts.site(), this::isChanging);
     this.traces = new AgentTraces(context);
     this.operations =
-        new Operations(
+        new RunningAgents(
             parts.site(),
             context,
             traces,

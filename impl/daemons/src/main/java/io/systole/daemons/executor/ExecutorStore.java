@@ -102,7 +102,7 @@ final class ExecutorStore implements AutoCloseable {
     if (disk.isSame(node.state(), node.run())) {
       return store;
     }
-    FormerJournals former = new FormerJournals(disk, node.state().resolve(ExecutorRole.NAME), log);
+    LegacyJournals former = new LegacyJournals(disk, node.state().resolve(ExecutorRole.NAME), log);
     try {
       ImmutableSortedMap<String, byte[]> journals = former.read(mark);
       store.stateLock = former.lock();

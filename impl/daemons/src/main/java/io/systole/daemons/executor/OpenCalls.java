@@ -26,7 +26,7 @@ final class OpenCalls {
   private final long incarnation;
 
   /**
-   * @param prefix the start of each mark; see {@link Operations#markPrefix}
+   * @param prefix the start of each mark; see {@link RunningAgents#markPrefix}
    */
   OpenCalls(Disk disk, Path folder, String prefix, long incarnation) {
     this.disk = disk;
@@ -42,7 +42,7 @@ final class OpenCalls {
         new OpenCalls(
             context.platform().disk(),
             context.configuration().run().resolve("calls"),
-            Operations.markPrefix(context.configuration()),
+            RunningAgents.markPrefix(context.configuration()),
             context.incarnation());
     try {
       open.killLeftovers(agents, recalled);

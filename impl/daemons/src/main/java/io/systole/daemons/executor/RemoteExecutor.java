@@ -68,11 +68,11 @@ public final class RemoteExecutor {
             ExecutorState.initial(new Epoch(0, context.node()), NodePlaces.OF_REMOTE_NODE));
     OpenCalls open = OpenCalls.afterKillingLeftovers(context, agents, state);
     Watcher reporting = new ReportingWatcher();
-    Operations.Site site =
-        new Operations.Site(
+    RunningAgents.Site site =
+        new RunningAgents.Site(
             this::start,
             new AgentDescriptions(agents, context),
-            Optional.of(new Operations.Machine(agents, open)),
+            Optional.of(new RunningAgents.Machine(agents, open)),
             () -> reporting,
             secrets);
     this.shell =

@@ -27,14 +27,15 @@ import java.util.stream.Stream;
 
 /**
  * The remote nodes that this node hosts: the operations of {@code ocf:pacemaker:remote}, and a
- * {@link HeldNode} per connection. Only the event loop may use this, except {@link #perform}.
+ * {@link HostedRemoteNode} per connection. Only the event loop may use this, except {@link
+ * #perform}.
  */
 final class RemoteNodes {
 
   private final RoleContext context;
   private final Local local;
   private final Supplier<RemoteConnection> connections;
-  private final Map<String, HeldNode> held = new TreeMap<>();
+  private final Map<String, HostedRemoteNode> held = new TreeMap<>();
 
   /** Migrated connections. They serve the remote node's tools until the next host connects. */
   private final Map<String, RemoteConnection> handedOver = new TreeMap<>();
@@ -68,16 +69,16 @@ final class RemoteNodes {
   }
 
   Stream<NodeExecutor> executors() {
-    return held.values().stream().map(HeldNode::executor);
+    return held.values().stream().map(HostedRemoteNode::executor);
   }
 
   Optional<NodeExecutor> executor(String node) {
-    return Optional.ofNullable(held.get(node)).map(HeldNode::executor);
+    return Optional.ofNullable(held.get(node)).map(HostedRemoteNode::executor);
   }
 
   /** The executor that takes an order. Without a connection it records the order as failed. */
   NodeExecutor executorFor(NodeName node, OperationOrder order) throws RoleException {
-    HeldNode known = held.get(node.value());
+    HostedRemoteNode known = held.get(node.value());
     if (known == null) {
       known = holdAnew(node, order);
       known.disconnect();
@@ -148,7 +149,7 @@ final class RemoteNodes {
   private CompletableFuture<AgentResult> connect(OperationOrder order) {
     release(order.resource());
     try {
-      HeldNode node = holdAnew(new NodeName(order.resource()), order);
+      HostedRemoteNode node = holdAnew(new NodeName(order.resource()), order);
       node.connect(order, () -> own().monitorNow(order.resource()));
       return timed(node.connection().connected());
     } catch (RoleException e) {
@@ -157,7 +158,7 @@ final class RemoteNodes {
   }
 
   private CompletableFuture<AgentResult> monitor(OperationOrder order) {
-    HeldNode node = held.get(order.resource());
+    HostedRemoteNode node = held.get(order.resource());
     boolean probe = order.operation().isProbe();
     if (handedOver.containsKey(order.resource())) {
       return done(probe ? OcfExitCode.NOT_RUNNING : OcfExitCode.OK, "");
@@ -185,7 +186,7 @@ final class RemoteNodes {
   }
 
   private CompletableFuture<AgentResult> handOver(String name) {
-    HeldNode node = held.get(name);
+    HostedRemoteNode node = held.get(name);
     if (node == null) {
       return done(OcfExitCode.ERROR, "there is no connection to hand over");
     }
@@ -201,9 +202,9 @@ final class RemoteNodes {
 
   /** Closes a connection. Running operations fail, and are reported before this completes. */
   private CompletableFuture<AgentResult> disconnect(String name) {
-    Optional<HeldNode> node = Optional.ofNullable(held.get(name));
-    node.ifPresent(HeldNode::disconnect);
-    return node.map(HeldNode::idle)
+    Optional<HostedRemoteNode> node = Optional.ofNullable(held.get(name));
+    node.ifPresent(HostedRemoteNode::disconnect);
+    return node.map(HostedRemoteNode::idle)
         .orElse(CompletableFuture.completedFuture(true))
         .thenCompose(_ -> {
           release(name);
@@ -213,23 +214,23 @@ final class RemoteNodes {
 
   private void release(String name) {
     Optional.ofNullable(handedOver.remove(name)).ifPresent(RemoteConnection::close);
-    HeldNode node = held.remove(name);
+    HostedRemoteNode node = held.remove(name);
     if (node != null) {
       node.close();
       node.connection().close();
     }
   }
 
-  private HeldNode holdAnew(NodeName node, OperationOrder order) throws RoleException {
+  private HostedRemoteNode holdAnew(NodeName node, OperationOrder order) throws RoleException {
     ExecutorStore store = own().store().ofRemote(node);
     store.forget();
     return hold(node, store, order);
   }
 
-  private HeldNode hold(NodeName node, ExecutorStore store, OperationOrder order) {
+  private HostedRemoteNode hold(NodeName node, ExecutorStore store, OperationOrder order) {
     RemoteRelay.Parts parts =
         new RemoteRelay.Parts(node, store, connections.get(), own()::nowMillis);
-    HeldNode made = new HeldNode(context, local, parts, order.lastRemoteCall());
+    HostedRemoteNode made = new HostedRemoteNode(context, local, parts, order.lastRemoteCall());
     held.put(node.value(), made);
     return made;
   }

@@ -56,7 +56,7 @@ public final class ResourceHalt {
   }
 
   private void killProcesses() {
-    String prefix = Operations.markPrefix(configuration);
+    String prefix = RunningAgents.markPrefix(configuration);
     try {
       ImmutableSet<String> marks =
           groups.marks(AgentCall.MARK).stream()
@@ -103,9 +103,9 @@ public final class ResourceHalt {
             order.agent(),
             order.resource(),
             "stop",
-            Operations.forStop(secrets, order, log),
+            RunningAgents.forStop(secrets, order, log),
             Command.Limits.of(Duration.ofMillis(order.timeoutMillis())),
-            Operations.markPrefix(configuration) + "halt");
+            RunningAgents.markPrefix(configuration) + "halt");
     return agents
         .start(call)
         .result()

@@ -3,7 +3,7 @@ package io.systole.daemons.executor;
 import com.google.common.collect.Maps;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentRun;
-import io.systole.agents.Pauses;
+import io.systole.agents.AgentTimeoutPauses;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
@@ -33,7 +33,7 @@ final class TimeoutPauses {
 
   private final Map<Peer, Operation> paused = new LinkedHashMap<>();
 
-  private record Operation(AgentCall call, Pauses pauses, Runnable pausing) {}
+  private record Operation(AgentCall call, AgentTimeoutPauses pauses, Runnable pausing) {}
 
   /**
    * Lets the commands of a run pause its timeout, and returns the run.

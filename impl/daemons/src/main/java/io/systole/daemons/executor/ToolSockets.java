@@ -2,7 +2,7 @@ package io.systole.daemons.executor;
 
 import io.systole.daemons.remote.Tunnel;
 import io.systole.daemons.runtime.RoleContext;
-import io.systole.ipc.Access;
+import io.systole.ipc.AccessPolicy;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
@@ -41,7 +41,8 @@ final class ToolSockets {
   ToolSockets(RoleContext context) throws IpcException {
     this.context = context;
     Optional<String> group = context.configuration().group();
-    Access access = group.isPresent() ? Access.withGroup(group.get()) : Access.ownerAndRoot();
+    AccessPolicy access =
+        group.isPresent() ? AccessPolicy.withGroup(group.get()) : AccessPolicy.ownerAndRoot();
     for (String role : Tunnel.ROLES) {
       servers.add(
           IpcServer.open(

@@ -40,7 +40,7 @@ final class Validations {
   private static final int MAX_OPEN = 2 * ValidationCall.MAX_CALLS;
 
   private final RoleContext context;
-  private final Operations.Site site;
+  private final RunningAgents.Site site;
   private final Predicate<String> isChanging;
 
   /** The unanswered requests, the oldest first. */
@@ -52,7 +52,7 @@ final class Validations {
   /**
    * @param isChanging whether a resource has an operation other than a monitor, running or waiting
    */
-  Validations(RoleContext context, Operations.Site site, Predicate<String> isChanging) {
+  Validations(RoleContext context, RunningAgents.Site site, Predicate<String> isChanging) {
     this.context = context;
     this.site = site;
     this.isChanging = isChanging;
@@ -106,10 +106,10 @@ final class Validations {
     Optional<AgentRun> run = Optional.empty();
 
     private final ExecutorRequest request;
-    private final Operations.Machine machine;
+    private final RunningAgents.Machine machine;
     private final EventLoop.Timer deadline;
 
-    Open(ExecutorRequest request, Operations.Machine machine) {
+    Open(ExecutorRequest request, RunningAgents.Machine machine) {
       this.request = request;
       this.machine = machine;
       this.call = ValidationCall.read(request.body());

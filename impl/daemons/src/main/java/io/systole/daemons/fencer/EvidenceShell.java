@@ -38,7 +38,7 @@ final class EvidenceShell implements EvidenceLink.Listener {
   private final PowerQueries queries;
   private final EventJournal journal;
   private final EvidenceLink link;
-  private final Patience patience;
+  private final ConsensusTimeRaise patience;
   private final EvidenceMachine machine = new EvidenceMachine();
   private final Map<NodeName, Duration> pauses = new TreeMap<>();
 
@@ -55,7 +55,7 @@ final class EvidenceShell implements EvidenceLink.Listener {
     this.journal = journal;
     this.state = EvidenceState.initial(context.node());
     this.link = new EvidenceLink(context, worker, this);
-    this.patience = new Patience(context.loop(), link::setPatient);
+    this.patience = new ConsensusTimeRaise(context.loop(), link::setPatient);
     link.open();
   }
 

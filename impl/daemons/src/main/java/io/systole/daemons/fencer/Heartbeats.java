@@ -48,7 +48,7 @@ final class Heartbeats {
   private final List<Datagrams> sockets;
   private final View view;
   private final Consumer<EvidenceEvent> events;
-  private final Patience patience;
+  private final ConsensusTimeRaise patience;
   private final byte[] key;
   private final HeartbeatSeal own;
   private final Map<NodeName, Sender> senders = new ConcurrentSkipListMap<>();
@@ -65,7 +65,7 @@ final class Heartbeats {
       RoleContext context,
       List<Datagrams> sockets,
       View view,
-      Patience patience,
+      ConsensusTimeRaise patience,
       Consumer<EvidenceEvent> events) {
     this.context = context;
     this.sockets = sockets;

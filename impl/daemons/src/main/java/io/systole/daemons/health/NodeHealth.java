@@ -60,15 +60,15 @@ public final class NodeHealth implements AutoCloseable {
 
   private void begin() {
     ClockJumps clock = new ClockJumps();
-    add("disk", () -> Examinations.disk(context.configuration().state().resolve("health")));
+    add("disk", () -> HealthProbes.disk(context.configuration().state().resolve("health")));
     add(
         LOGS,
         () ->
-            Examinations.disk(
+            HealthProbes.disk(
                 PrivateFiles.folder(context.configuration().log()).resolve(".systole-health")));
-    add("users", Examinations::users);
-    add("systemd", Examinations::systemd);
-    add("memory", () -> Examinations.memory(Files.readString(Path.of("/proc/meminfo"))));
+    add("users", HealthProbes::users);
+    add("systemd", HealthProbes::systemd);
+    add("memory", () -> HealthProbes.memory(Files.readString(Path.of("/proc/meminfo"))));
     add(
         "clock",
         () ->

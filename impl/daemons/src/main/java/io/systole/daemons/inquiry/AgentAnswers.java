@@ -1,8 +1,8 @@
 package io.systole.daemons.inquiry;
 
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.Conversation;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.NodeName;
 import io.systole.node.validation.ValidationCall;
@@ -58,7 +58,7 @@ public final class AgentAnswers implements Inquiries.Answerer {
 
   /** Blocks while it connects. The result never completes exceptionally. */
   private CompletableFuture<Element> ask(List<Element> calls) {
-    Conversation executor;
+    AsyncClient executor;
     try {
       executor = context.platform().connect("executor", ClientListener.NONE);
     } catch (IpcException e) {

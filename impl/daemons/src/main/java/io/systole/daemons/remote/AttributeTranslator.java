@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Emulates Pacemaker's attribute manager for a tool on the remote node {@code node}. */
-record AttributeTranslator(String node) implements Translator {
+record AttributeTranslator(String node) implements DaemonEmulator {
   private static final String ROLE = "attributes";
   private static final String HOST = "attr_host";
   private static final String NAME = "attr_name";
@@ -38,7 +38,7 @@ record AttributeTranslator(String node) implements Translator {
       }
       // Nothing to refresh: the DC keeps the CIB equal to the attributes at all times.
       case "refresh" -> session.acknowledge(request);
-      default -> throw Translator.unsupported(task);
+      default -> throw DaemonEmulator.unsupported(task);
     }
   }
 
@@ -96,11 +96,12 @@ record AttributeTranslator(String node) implements Translator {
           name.equals(storedName(body))
               || UtilizationAttributes.nameInSet(name).equals(storedName(body));
     }
-    String text = body.attribute("attr_regex").orElseThrow(() -> Translator.unsupported("update"));
+    String text =
+        body.attribute("attr_regex").orElseThrow(() -> DaemonEmulator.unsupported("update"));
     PosixPattern pattern =
         PosixPattern.compile(text)
             .orElseThrow(() ->
-                Translator.refused(
+                DaemonEmulator.refused(
                     "the pattern '" + text + "' can't be read",
                     "give an extended regular expression"));
     return name -> pattern.find(UtilizationAttributes.nameInSet(name)).isPresent();

@@ -6,11 +6,11 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /** Emulates Pacemaker's CIB manager for a tool on a remote node. */
-final class CibTranslator implements Translator {
-  private final OlderVersions versions;
+final class CibTranslator implements DaemonEmulator {
+  private final CibVersionMask versions;
   private final PacemakerSubscription subscription = new PacemakerSubscription();
 
-  CibTranslator(OlderVersions versions) {
+  CibTranslator(CibVersionMask versions) {
     this.versions = versions;
   }
 
@@ -24,7 +24,7 @@ final class CibTranslator implements Translator {
             .children(body.children())
             .build();
     PacemakerCommand command =
-        PacemakerCommand.parse(named).orElseThrow(() -> Translator.unsupported(body.name()));
+        PacemakerCommand.parse(named).orElseThrow(() -> DaemonEmulator.unsupported(body.name()));
     PacemakerGateway.Ending ending =
         (status, answer) -> {
           if (command.isAnswered()) {

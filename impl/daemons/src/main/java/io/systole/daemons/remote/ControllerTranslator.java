@@ -9,7 +9,7 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /** Emulates Pacemaker's controller for a tool on the remote node {@code node}. */
-record ControllerTranslator(String node) implements Translator {
+record ControllerTranslator(String node) implements DaemonEmulator {
   private static final String CONTROLLER = "controller";
 
   @Override
@@ -23,7 +23,7 @@ record ControllerTranslator(String node) implements Translator {
           case "list-nodes" -> Optional.of(reply(body, task, clusterNodes(session)));
           case "ping" -> Optional.of(ping(session, body));
           case "lrm_delete", "lrm_fail", "probe_again" -> Optional.of(history(session, body, task));
-          default -> throw Translator.unsupported(task);
+          default -> throw DaemonEmulator.unsupported(task);
         };
     session.acknowledge(request);
     reply.ifPresent(session::event);
@@ -61,8 +61,8 @@ record ControllerTranslator(String node) implements Translator {
             .map(known -> known.attribute("name", ""))
             .filter(name -> Ascii.equalsIgnoreCase(name, named))
             .findFirst()
-            .orElseThrow(
-                () -> Translator.refused("no controller runs on '" + named + "'", "see crm_mon"));
+            .orElseThrow(() ->
+                DaemonEmulator.refused("no controller runs on '" + named + "'", "see crm_mon"));
     String others = dc.isEmpty() ? "S_ELECTION" : "S_NOT_DC";
     Element pong =
         Element.builder("ping_response")
@@ -95,7 +95,7 @@ record ControllerTranslator(String node) implements Translator {
     }
     Optional<String> resource = data.child("primitive").map(Element::id);
     if (target.isEmpty() || resource.isEmpty()) {
-      throw Translator.unsupported(task + " without a node or a resource");
+      throw DaemonEmulator.unsupported(task + " without a node or a resource");
     }
     if (task.equals("lrm_fail")) {
       requests.fail(target.get(), resource.get());

@@ -11,7 +11,7 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /** Emulates Pacemaker's fencer for a tool on a remote node. */
-final class FencerTranslator implements Translator {
+final class FencerTranslator implements DaemonEmulator {
   /** Pacemaker's numbers for the states of an operation. */
   private static final ImmutableMap<String, String> STATES =
       ImmutableMap.of("pending", "1", "ok", "2", "failed", "4");
@@ -70,7 +70,7 @@ final class FencerTranslator implements Translator {
       case "st_query" -> devices(session, body);
       case "st_execute" -> test(session, body);
       case "st_fence" -> fence(session, body);
-      default -> throw Translator.unsupported(operation);
+      default -> throw DaemonEmulator.unsupported(operation);
     };
   }
 
@@ -119,7 +119,7 @@ final class FencerTranslator implements Translator {
   private Element fence(TunnelSession session, Element body) throws IpcException {
     long delaySeconds = Lrmd.number(body, "st_delay", 0);
     if (delaySeconds < 0 || !data(body, "st_tolerance").orElse("0").equals("0")) {
-      throw Translator.unsupported("a fencing with a tolerance, or with a delay of -1");
+      throw DaemonEmulator.unsupported("a fencing with a tolerance, or with a delay of -1");
     }
     Element.Builder fence =
         question("fence", session, body)

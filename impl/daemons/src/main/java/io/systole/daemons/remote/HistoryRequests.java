@@ -42,7 +42,7 @@ record HistoryRequests(TunnelSession session, TunnelNodes nodes) {
     Element failure =
         HistoryChanges.reportedFailure(nodes.cluster(), node, resource)
             .orElseThrow(() ->
-                Translator.refused(
+                DaemonEmulator.refused(
                     resource + " has never run on " + name, "see crm_resource --locate"));
     FailCountKey key = HistoryChanges.reportedFailures(resource);
     set(node, key.timeAttribute(), Long.toString(nodes.cluster().now()));
@@ -58,7 +58,7 @@ record HistoryRequests(TunnelSession session, TunnelNodes nodes) {
     }
     Node node = nodes.known(name.get());
     if (HistoryChanges.mustStay(node)) {
-      throw Translator.refused(
+      throw DaemonEmulator.refused(
           node.name() + " is lost and may still run resources", "fence it first");
     }
     return List.of(node);

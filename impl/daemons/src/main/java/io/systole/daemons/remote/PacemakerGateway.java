@@ -28,7 +28,7 @@ final class PacemakerGateway {
 
   private final Peer peer;
   private final Consumer<IpcRequest> manager;
-  private final OlderVersions versions;
+  private final CibVersionMask versions;
   private final PacemakerSubscription subscription;
 
   /**
@@ -37,7 +37,7 @@ final class PacemakerGateway {
   PacemakerGateway(
       Peer peer,
       Consumer<IpcRequest> manager,
-      OlderVersions versions,
+      CibVersionMask versions,
       PacemakerSubscription subscription) {
     this.peer = peer;
     this.manager = manager;
@@ -202,7 +202,7 @@ final class PacemakerGateway {
     for (Element edit : edits) {
       List<Element> data = new ArrayList<>();
       for (Element one : edit.children()) {
-        Element taken = OlderVersions.taken(one, own);
+        Element taken = CibVersionMask.taken(one, own);
         data.add(taken.is(PatchCodec.DIFF) ? PatchCodec.fittedTo(taken, own) : taken);
       }
       change.child(edit.withChildren(data));

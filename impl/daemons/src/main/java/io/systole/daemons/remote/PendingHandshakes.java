@@ -2,7 +2,7 @@ package io.systole.daemons.remote;
 
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
-import io.systole.node.access.LoginRules;
+import io.systole.node.access.LoginThrottle;
 import java.net.InetAddress;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ public final class PendingHandshakes<C> {
 
   /** Adds a connection, and returns the connection to close to make room, if any. */
   public synchronized Optional<C> add(InetAddress from, C connection) {
-    InetAddress network = LoginRules.network(from);
+    InetAddress network = LoginThrottle.network(from);
     pending.put(network, connection);
     if (pending.get(network).size() > MAX_PER_ADDRESS) {
       return Optional.of(pending.get(network).removeFirst());

@@ -8,7 +8,7 @@ import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.MessageCheck;
 import io.systole.ipc.Peer;
-import io.systole.node.access.LoginRules;
+import io.systole.node.access.LoginThrottle;
 import io.systole.node.access.RemoteAccounts;
 import io.systole.node.access.RemoteTls;
 import io.systole.node.config.NodeConfiguration;
@@ -39,7 +39,7 @@ public final class RemoteAccess implements AutoCloseable {
   private final RoleContext context;
   private final Manager manager;
   private final MessageCheck words;
-  private final OlderVersions versions = new OlderVersions();
+  private final CibVersionMask versions = new CibVersionMask();
   private final Optional<RemoteLogin> login;
   private final Port clear = new Port(ClusterOption.REMOTE_CLEAR_PORT);
   private final Port tls = new Port(ClusterOption.REMOTE_TLS_PORT);
@@ -103,7 +103,7 @@ public final class RemoteAccess implements AutoCloseable {
             .map(remote ->
                 new RemoteLogin(
                     new RemoteAccounts(remote.accounts()),
-                    new LoginRules(System::nanoTime),
+                    new LoginThrottle(System::nanoTime),
                     RemoteLogin.LIMIT,
                     context.log()));
     if (context.configuration().remote().filter(remote -> remote.anonymous()).isPresent()) {

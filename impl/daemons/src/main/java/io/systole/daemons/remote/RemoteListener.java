@@ -1,6 +1,6 @@
 package io.systole.daemons.remote;
 
-import io.systole.node.access.LoginRules;
+import io.systole.node.access.LoginThrottle;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -71,7 +71,7 @@ final class RemoteListener implements AutoCloseable {
   }
 
   private void serve(Socket socket) throws IOException {
-    Optional<LoginRules.Place> place = shared.login().place(socket.getInetAddress());
+    Optional<LoginThrottle.Place> place = shared.login().place(socket.getInetAddress());
     if (place.isEmpty()) {
       socket.close();
       return;

@@ -1,6 +1,6 @@
 package io.systole.daemons.remote;
 
-import io.systole.node.access.LoginRules;
+import io.systole.node.access.LoginThrottle;
 import io.systole.node.access.RemoteAccounts;
 import io.systole.posix.Threads;
 import io.systole.remote.PacemakerFrames;
@@ -40,13 +40,13 @@ final class RemoteLogin {
   private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final RemoteAccounts accounts;
-  private final LoginRules rules;
+  private final LoginThrottle rules;
   private final Duration limit;
   private final Logger log;
   private final ScheduledExecutorService checks;
   private long lastFull = System.nanoTime() - LOG_INTERVAL_NANOS;
 
-  RemoteLogin(RemoteAccounts accounts, LoginRules rules, Duration limit, Logger log) {
+  RemoteLogin(RemoteAccounts accounts, LoginThrottle rules, Duration limit, Logger log) {
     this.accounts = accounts;
     this.rules = rules;
     this.limit = limit;
@@ -56,10 +56,10 @@ final class RemoteLogin {
   }
 
   /** Reserves a login slot for a new connection; empty if all slots are taken. */
-  Optional<LoginRules.Place> place(InetAddress from) {
-    Optional<LoginRules.Place> place = rules.connected(from);
+  Optional<LoginThrottle.Place> place(InetAddress from) {
+    Optional<LoginThrottle.Place> place = rules.connected(from);
     if (place.isEmpty()) {
-      full(from + " is not served: " + LoginRules.MAX_LOGINS + " others are just logging in");
+      full(from + " is not served: " + LoginThrottle.MAX_LOGINS + " others are just logging in");
     }
     return place;
   }
@@ -68,7 +68,7 @@ final class RemoteLogin {
    * Reads the login of a new connection, and returns the user; empty if the login fails. A refused
    * connection is closed without a reply, as in Pacemaker.
    */
-  Optional<String> user(Socket socket, LoginRules.Place place)
+  Optional<String> user(Socket socket, LoginThrottle.Place place)
       throws IOException, InterruptedException {
     long end = System.nanoTime() + limit.toNanos();
     CountDownLatch ended = new CountDownLatch(1);
@@ -90,7 +90,7 @@ final class RemoteLogin {
         return Optional.empty();
       }
       if (!place.succeeded()) {
-        full(LoginRules.MAX_SESSIONS + " remote connections are open, the most");
+        full(LoginThrottle.MAX_SESSIONS + " remote connections are open, the most");
         return Optional.empty();
       }
       return Optional.of(user);
@@ -121,7 +121,7 @@ final class RemoteLogin {
     }
   }
 
-  private boolean isRight(String user, String password, LoginRules.Place place, long end)
+  private boolean isRight(String user, String password, LoginThrottle.Place place, long end)
       throws IOException, InterruptedException {
     if (!place.turn().tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
       return false;

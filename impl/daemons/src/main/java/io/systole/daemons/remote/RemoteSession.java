@@ -5,7 +5,7 @@ import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcLimits;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
-import io.systole.node.access.LoginRules;
+import io.systole.node.access.LoginThrottle;
 import io.systole.remote.PacemakerFrames;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -40,11 +40,11 @@ final class RemoteSession implements Peer {
 
   private final Socket socket;
   private final long number;
-  private final LoginRules.Place place;
+  private final LoginThrottle.Place place;
   private final RemoteLogin login;
   private final Consumer<IpcRequest> manager;
   private final Consumer<Peer> closed;
-  private final OlderVersions versions;
+  private final CibVersionMask versions;
   private final Logger log;
   private final String client = UUID.randomUUID().toString();
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
@@ -83,10 +83,10 @@ final class RemoteSession implements Peer {
       RemoteLogin login,
       Consumer<IpcRequest> manager,
       Consumer<Peer> closed,
-      OlderVersions versions,
+      CibVersionMask versions,
       Logger log) {}
 
-  RemoteSession(Socket socket, LoginRules.Place place, long number, Shared shared) {
+  RemoteSession(Socket socket, LoginThrottle.Place place, long number, Shared shared) {
     this.socket = socket;
     this.number = number;
     this.place = place;

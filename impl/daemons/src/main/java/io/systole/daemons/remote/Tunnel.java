@@ -24,7 +24,7 @@ public final class Tunnel {
   private final String node;
   private final Consumer<TunnelMessage> out;
   private final Map<String, TunnelSession> sessions = new HashMap<>();
-  private final OlderVersions versions = new OlderVersions();
+  private final CibVersionMask versions = new CibVersionMask();
   private boolean closed;
 
   public Tunnel(RoleContext context, String node, Consumer<TunnelMessage> out) {
@@ -63,7 +63,7 @@ public final class Tunnel {
     sessions.clear();
   }
 
-  private Optional<Translator> translator(String server) {
+  private Optional<DaemonEmulator> translator(String server) {
     return switch (server) {
       case "cib_ro", "cib_rw", "cib_shm" -> Optional.of(new CibTranslator(versions));
       case "attrd" -> Optional.of(new AttributeTranslator(node));
@@ -100,7 +100,7 @@ public final class Tunnel {
   }
 
   /** Passes the requests of Systole's own tools on without translation. */
-  private record Unchanged(String role, String node) implements Translator {
+  private record Unchanged(String role, String node) implements DaemonEmulator {
     @Override
     public void requested(TunnelSession session, TunnelMessage request, Element body) {
       try {

@@ -34,6 +34,7 @@ record TunnelNodes(ClusterState cluster) {
 
   Node known(String name) throws IpcException {
     return find(name)
-        .orElseThrow(() -> Translator.refused("there is no node '" + name + "'", "see crm_mon"));
+        .orElseThrow(
+            () -> DaemonEmulator.refused("there is no node '" + name + "'", "see crm_mon"));
   }
 }

@@ -40,7 +40,7 @@ final class TunnelSession implements Peer {
   private final RoleContext context;
   private final String node;
   private final String id;
-  private final Translator translator;
+  private final DaemonEmulator translator;
   private final Consumer<TunnelMessage> out;
   private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
   private final Map<String, IpcClient> daemons = new ConcurrentHashMap<>();
@@ -50,7 +50,7 @@ final class TunnelSession implements Peer {
       RoleContext context,
       String node,
       String id,
-      Translator translator,
+      DaemonEmulator translator,
       Consumer<TunnelMessage> out) {
     this.context = context;
     this.node = node;
@@ -63,7 +63,7 @@ final class TunnelSession implements Peer {
       RoleContext context,
       String node,
       String id,
-      Translator translator,
+      DaemonEmulator translator,
       Consumer<TunnelMessage> out) {
     TunnelSession session = new TunnelSession(context, node, id, translator, out);
     Thread.ofVirtual().name("tunnel").start(session::run);

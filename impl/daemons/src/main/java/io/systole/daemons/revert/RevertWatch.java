@@ -6,8 +6,8 @@ import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.Conversation;
 import io.systole.ipc.IpcException;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.EventJournal;
@@ -126,7 +126,7 @@ public final class RevertWatch implements AutoCloseable {
   private void attempt(
       PendingRevert order, Optional<Cib> overtaken, boolean lastResort, boolean byCommand) {
     String failure = "";
-    try (Conversation cib = context.platform().connect("cib", ClientListener.NONE)) {
+    try (AsyncClient cib = context.platform().connect("cib", ClientListener.NONE)) {
       RevertAttempt attempt =
           new RevertAttempt(
               request -> ask(cib, request), (since, down) -> clearFailures(cib, since, down));
@@ -141,8 +141,8 @@ public final class RevertWatch implements AutoCloseable {
     context.loop().post("end of revert", () -> ended(result));
   }
 
-  private void clearFailures(Conversation cib, Instant since, List<String> down) {
-    try (Conversation attributes = context.platform().connect("attributes", ClientListener.NONE)) {
+  private void clearFailures(AsyncClient cib, Instant since, List<String> down) {
+    try (AsyncClient attributes = context.platform().connect("attributes", ClientListener.NONE)) {
       new RecentFailures(request -> ask(cib, request), request -> ask(attributes, request))
           .clear(since, down);
     } catch (IOException | IpcException e) {
@@ -173,7 +173,7 @@ public final class RevertWatch implements AutoCloseable {
     lastFailure = failure;
   }
 
-  private static Element ask(Conversation cib, Element request) throws IOException {
+  private static Element ask(AsyncClient cib, Element request) throws IOException {
     try {
       return cib.requestAsync(request).get(ANSWER.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {

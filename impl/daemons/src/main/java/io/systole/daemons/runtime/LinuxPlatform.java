@@ -1,9 +1,9 @@
 package io.systole.daemons.runtime;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.ClientOptions;
-import io.systole.ipc.Conversation;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcServer;
@@ -109,7 +109,7 @@ public record LinuxPlatform(RoleContext context) implements Platform {
   }
 
   @Override
-  public Conversation connect(String role, ClientListener listener) throws IpcException {
+  public AsyncClient connect(String role, ClientListener listener) throws IpcException {
     ClientOptions options = ClientOptions.of(context.socket(role), context.role(), context.build());
     Optional<IpcServer> neighbour = context.neighbour(role);
     return neighbour.isPresent()

@@ -6,7 +6,7 @@ import io.systole.agents.AgentRunner;
 import io.systole.agents.AgentSettings;
 import io.systole.agents.CommandRunner;
 import io.systole.agents.watch.MachineWatcher;
-import io.systole.agents.watch.StartTimes;
+import io.systole.agents.watch.OperationTimeSpans;
 import io.systole.agents.watch.Watcher;
 import io.systole.node.AgentEnvironment;
 import io.systole.node.SystemCommands;
@@ -25,8 +25,8 @@ public final class NodeAgents {
     sbin.update(context.log());
     AgentSettings settings = settings(context);
     AgentRunner runner = new AgentRunner(settings, commands);
-    StartTimes starts =
-        new StartTimes(context.configuration().run().resolve("starts"), context.log());
+    OperationTimeSpans starts =
+        new OperationTimeSpans(context.configuration().run().resolve("starts"), context.log());
     return new ResourceAgents(
         runner,
         () -> sbin.update(context.log()),
@@ -36,7 +36,7 @@ public final class NodeAgents {
 
   /** The resource agents of a node. {@code beforeCall} picks up newly installed programs. */
   public record ResourceAgents(
-      AgentRunner runner, Runnable beforeCall, StartTimes starts, Watcher watcher) {
+      AgentRunner runner, Runnable beforeCall, OperationTimeSpans starts, Watcher watcher) {
 
     /** See {@link AgentRunner#start}. */
     public AgentRun start(AgentCall call) {

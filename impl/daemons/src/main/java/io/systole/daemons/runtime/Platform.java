@@ -1,7 +1,7 @@
 package io.systole.daemons.runtime;
 
+import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.Conversation;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.Trace;
 import io.systole.node.disk.Disk;
@@ -46,7 +46,7 @@ public interface Platform {
   Worker worker(String name);
 
   /** Connects to another role of the node. May block. */
-  Conversation connect(String role, ClientListener listener) throws IpcException;
+  AsyncClient connect(String role, ClientListener listener) throws IpcException;
 
   /**
    * Opens a socket on an address of this node. May block.

@@ -7,7 +7,7 @@ import io.systole.cluster.EngineException;
 import io.systole.daemons.access.RequestGate;
 import io.systole.daemons.access.RequestRules;
 import io.systole.daemons.log.Logs;
-import io.systole.ipc.Access;
+import io.systole.ipc.AccessPolicy;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcLimits;
 import io.systole.ipc.IpcRequest;
@@ -207,11 +207,11 @@ public final class RoleHost implements AutoCloseable {
     }
   }
 
-  private Access access(NodeConfiguration configuration) throws RoleException {
+  private AccessPolicy access(NodeConfiguration configuration) throws RoleException {
     try {
       return configuration.group().isPresent() && !RequestRules.isForDaemons(role.name())
-          ? Access.withGroup(configuration.group().get())
-          : Access.ownerAndRoot();
+          ? AccessPolicy.withGroup(configuration.group().get())
+          : AccessPolicy.ownerAndRoot();
     } catch (IpcException e) {
       throw RoleException.misconfigured(e.error().toString(), e);
     }
@@ -219,7 +219,7 @@ public final class RoleHost implements AutoCloseable {
 
   private IpcServer openServer() throws RoleException {
     NodeConfiguration configuration = context.configuration();
-    Access access = access(configuration);
+    AccessPolicy access = access(configuration);
     try {
       NodeFolders.makePassable(configuration.run());
       return IpcServer.open(

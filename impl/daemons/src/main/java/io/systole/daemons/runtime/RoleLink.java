@@ -3,8 +3,8 @@ package io.systole.daemons.runtime;
 import static com.google.common.collect.Comparators.max;
 import static com.google.common.collect.Comparators.min;
 
+import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.Conversation;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.xml.Element;
@@ -32,7 +32,7 @@ public final class RoleLink implements AutoCloseable {
   private final RoleContext context;
   private final String role;
   private final Listener listener;
-  private Optional<Conversation> client = Optional.empty();
+  private Optional<AsyncClient> client = Optional.empty();
   private Optional<EventLoop.Timer> retry = Optional.empty();
   private Duration nextRetry = FIRST_RETRY;
   private Duration waited = Duration.ZERO;
@@ -98,7 +98,7 @@ public final class RoleLink implements AutoCloseable {
   public void close() {
     closed = true;
     retry.ifPresent(EventLoop.Timer::cancel);
-    client.ifPresent(Conversation::close);
+    client.ifPresent(AsyncClient::close);
     client = Optional.empty();
   }
 
@@ -110,14 +110,14 @@ public final class RoleLink implements AutoCloseable {
 
     Forwarder forwarder = new Forwarder();
     try {
-      Conversation connected = context.platform().connect(role, forwarder);
+      AsyncClient connected = context.platform().connect(role, forwarder);
       context.loop().post("connection to " + role, () -> connected(connected, forwarder));
     } catch (IpcException e) {
       context.loop().post("no connection to " + role, this::retryLater);
     }
   }
 
-  private void connected(Conversation connected, Forwarder forwarder) {
+  private void connected(AsyncClient connected, Forwarder forwarder) {
     if (closed) {
       connected.close();
       return;

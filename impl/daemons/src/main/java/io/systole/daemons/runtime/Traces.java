@@ -6,7 +6,7 @@ import io.systole.kernel.trace.TraceHeader;
 import io.systole.kernel.trace.TraceWriter;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.disk.NodeFolders;
-import io.systole.node.secrets.HiddenSecrets;
+import io.systole.node.secrets.SecretRedactor;
 import io.systole.posix.PrivateFiles;
 import io.systole.posix.Threads;
 import java.io.IOException;
@@ -72,7 +72,7 @@ final class Traces {
     Traces trace = new Traces(context, file);
     trace.await(trace::create);
     TraceWriter writer =
-        new TraceWriter(header, line -> trace.await(() -> trace.write(line)), HiddenSecrets::in);
+        new TraceWriter(header, line -> trace.await(() -> trace.write(line)), SecretRedactor::in);
     return step -> {
       if (!trace.ended) {
         writer.stepped(step);

@@ -13,8 +13,8 @@ import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.snapshots.PlanKeeper;
-import io.systole.ipc.Access;
+import io.systole.daemons.snapshots.PlanInputRecorder;
+import io.systole.ipc.AccessPolicy;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
@@ -60,7 +60,7 @@ public final class SchedulerRole implements Role {
   private Optional<RoleContext> context = Optional.empty();
   private Optional<CommandHost> commands = Optional.empty();
   private EventJournal journal = EventJournal.NONE;
-  private Optional<PlanKeeper> plans = Optional.empty();
+  private Optional<PlanInputRecorder> plans = Optional.empty();
 
   /** The clients that have asked for their CIB to be kept. */
   private final Set<Long> keepers = new HashSet<>();
@@ -84,7 +84,7 @@ public final class SchedulerRole implements Role {
     context = Optional.of(newContext);
     worker = Optional.of(newContext.platform().worker(NAME + "-worker"));
     journal = newContext.platform().journal(NAME);
-    plans = Optional.of(new PlanKeeper(newContext));
+    plans = Optional.of(new PlanInputRecorder(newContext));
     commands = Optional.of(new CommandHost(newContext));
   }
 
@@ -124,7 +124,7 @@ public final class SchedulerRole implements Role {
   public void stop() {
     stopped = true;
     worker.ifPresent(Platform.Worker::close);
-    plans.ifPresent(PlanKeeper::close);
+    plans.ifPresent(PlanInputRecorder::close);
     journal.close();
   }
 
@@ -184,7 +184,7 @@ public final class SchedulerRole implements Role {
   /** Stores the input of the DC's plans. Checks the user, as anyone can claim to be the DC. */
   private void keepInput(IpcRequest request, Plan live, Element graph, Instant planned) {
     if (Values.isTrue(request.body().attribute("ledger", ""))
-        && Access.ownerAndRoot().allows(request.peer().credentials())
+        && AccessPolicy.ownerAndRoot().allows(request.peer().credentials())
         && (request.body().child("cib").isEmpty()
             || Values.isTrue(request.body().attribute("keep", "")))) {
       plans.orElseThrow().planned(kept.orElseThrow().cib(), live, graph, planned);

@@ -114,7 +114,7 @@ public final class CompactRole implements Role {
 
   private void askLeave() {
     leaving = true;
-    Leave.ask(
+    LeaveRequest.ask(
         controller.orElseThrow(),
         (left, reason) -> {
           leaving = false;

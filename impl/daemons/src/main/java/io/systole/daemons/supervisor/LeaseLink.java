@@ -18,11 +18,11 @@ final class LeaseLink implements RoleLink.Listener, AutoCloseable {
   private static final String FENCER = "fencer";
 
   private final RoleLink link;
-  private final RoleQuestions.Told told;
+  private final RolePoller.Told told;
   private final LongSupplier now;
   private final long timeoutMillis;
 
-  LeaseLink(RoleContext context, RoleQuestions.Told told, LongSupplier now) {
+  LeaseLink(RoleContext context, RolePoller.Told told, LongSupplier now) {
     this.told = told;
     this.now = now;
     this.timeoutMillis = context.configuration().supervision().watchdogTimeout().toMillis();

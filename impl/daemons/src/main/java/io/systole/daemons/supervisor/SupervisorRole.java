@@ -275,8 +275,8 @@ public final class SupervisorRole implements Role {
     return Optional.ofNullable(links.get(role)).filter(RoleLink::isConnected);
   }
 
-  private RoleQuestions questions() {
-    return new RoleQuestions(this::step, this::now, watchdog.isPresent());
+  private RolePoller questions() {
+    return new RolePoller(this::step, this::now, watchdog.isPresent());
   }
 
   private void signal(String role, long pid, Consumer<Supervised> send) {
@@ -323,13 +323,13 @@ public final class SupervisorRole implements Role {
 
   private void askLeave() {
     RoleLink link = links.get(SupervisorMachine.CONTROLLER);
-    Leave.Outcome outcome =
+    LeaveRequest.Outcome outcome =
         (left, reason) ->
             step(new SupervisorEvent.LeaveEnded(left, reason, now()), "answer to leave");
     if (link == null) {
       context().loop().post("no controller", () -> outcome.ended(false, "there is no controller"));
     } else {
-      Leave.ask(link, outcome);
+      LeaveRequest.ask(link, outcome);
     }
   }
 

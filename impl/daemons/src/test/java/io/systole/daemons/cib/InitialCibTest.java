@@ -12,8 +12,8 @@ import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.store.CibStore;
 import io.systole.cib.store.LoadResult;
 import io.systole.node.disk.Checkpoints;
+import io.systole.node.disk.CibTemplate;
 import io.systole.node.disk.LocalDisk;
-import io.systole.node.disk.NewCib;
 import io.systole.protocol.evidence.EvidenceOption;
 import io.systole.xml.Xml;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ final class InitialCibTest {
 
   @Test
   void aNewClusterStoresItsFirstCibOnce() throws Exception {
-    NewCib.request(folder);
+    CibTemplate.request(folder);
     StoredCib first = start(StoredCib.NOTHING);
     assertTrue(Xml.write(first.cib().configuration()).contains("resource-stickiness"));
     assertTrue(
@@ -44,16 +44,16 @@ final class InitialCibTest {
 
   @Test
   void anotherCibStaysAsItIs() throws Exception {
-    NewCib.request(folder);
+    CibTemplate.request(folder);
     Cib cib = Cib.empty().withVersion(new CibVersion(0, 5, 0));
     StoredCib found = new StoredCib(cib, StoredCib.BEFORE_ALL, StoredCib.BEFORE_ALL);
     assertEquals(found, start(found));
-    assertFalse(NewCib.isRequested(folder));
+    assertFalse(CibTemplate.isRequested(folder));
   }
 
   @Test
   void aMachineOnWhichPacemakerHasRunSinceTheSetupIsNoNewCluster() throws Exception {
-    NewCib.request(folder);
+    CibTemplate.request(folder);
     Files.writeString(copies.resolve("cib.xml.sig"), "");
     assertEquals(StoredCib.NOTHING, start(StoredCib.NOTHING));
   }

@@ -8,7 +8,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.acl.CibUser;
 import io.systole.ipc.IpcException;
 import io.systole.node.access.SystemGroups;
-import io.systole.posix.Memberships.Groups;
+import io.systole.posix.GroupMembershipCache.Groups;
 import io.systole.xml.Xml;
 import org.junit.jupiter.api.Test;
 

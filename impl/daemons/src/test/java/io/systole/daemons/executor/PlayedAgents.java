@@ -8,10 +8,10 @@ import io.systole.agents.AgentException;
 import io.systole.agents.AgentMetadata;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
+import io.systole.agents.AgentTimeoutPauses;
 import io.systole.agents.FenceCall;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
-import io.systole.agents.Pauses;
 import io.systole.agents.watch.Watcher;
 import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.ManualNode;
@@ -34,14 +34,14 @@ final class PlayedAgents implements Agents, Watcher {
   private final List<Run> running = new ArrayList<>();
   private final Map<String, Watcher.Listener> watches = new TreeMap<>();
   private final List<String> unwatched = new ArrayList<>();
-  private final Pauses pauses;
+  private final AgentTimeoutPauses pauses;
   private final ManualNode node;
 
   private record Run(AgentCall call, CompletableFuture<AgentResult> result) {}
 
   PlayedAgents(ManualNode node) {
     this.node = node;
-    this.pauses = new Pauses(() -> node.elapsed().toNanos());
+    this.pauses = new AgentTimeoutPauses(() -> node.elapsed().toNanos());
   }
 
   static AgentResult result(OperationStatus status) {

@@ -21,7 +21,7 @@ final class HealthCheckTest {
 
   @Test
   void whatHangsIsRedUntilItAnswersInTime() {
-    HealthCheck check = new HealthCheck(Examinations::users, begun::add);
+    HealthCheck check = new HealthCheck(HealthProbes::users, begun::add);
     for (int i = 0; i < HealthCheck.PATIENCE; i++) {
       assertEquals(Optional.empty(), check.look());
     }
@@ -36,7 +36,7 @@ final class HealthCheckTest {
   @Test
   void aDiskThatStoresNothingIsRed(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("gone/health");
-    HealthCheck check = new HealthCheck(() -> Examinations.disk(file), Runnable::run);
+    HealthCheck check = new HealthCheck(() -> HealthProbes.disk(file), Runnable::run);
     assertEquals(Optional.of("red"), check.look().map(Symptom::color));
     Files.createDirectory(folder.resolve("gone"));
     assertEquals(Optional.empty(), check.look());
@@ -58,7 +58,7 @@ final class HealthCheckTest {
             + " kB\nMemFree: 1 kB\nMemAvailable:  "
             + available * 1024
             + " kB\n";
-    assertEquals(color, Examinations.memory(text).map(Symptom::color).orElse("green"));
+    assertEquals(color, HealthProbes.memory(text).map(Symptom::color).orElse("green"));
   }
 
   @Test

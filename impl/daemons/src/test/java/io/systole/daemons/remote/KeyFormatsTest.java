@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.node.access.RenewingContext;
+import io.systole.node.access.ReloadingSslContext;
 import io.systole.node.config.NodeConfiguration.Certificates;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
@@ -43,20 +43,20 @@ final class KeyFormatsTest {
             + Files.readString(files.certificate()));
 
     Certificates oneFile = new Certificates(files.key(), files.key(), files.authority());
-    assertEquals(Optional.empty(), new RenewingContext(oneFile).fault());
+    assertEquals(Optional.empty(), new ReloadingSslContext(oneFile).fault());
   }
 
   @Test
   void aCertificateIsUsedOnlyTogetherWithItsKey() throws Exception {
     TestCertificates made = TestCertificates.make(folder, "own", "next");
     Certificates files = made.of("own", "own");
-    RenewingContext port = new RenewingContext(files);
+    ReloadingSslContext port = new ReloadingSslContext(files);
     SSLContext first = port.get();
 
     Files.writeString(files.certificate(), Files.readString(made.of("next", "own").certificate()));
     assertSame(first, port.get());
     assertTrue(port.fault().orElseThrow().contains("own.key is not the key of"));
-    assertThrows(IOException.class, () -> new RenewingContext(files));
+    assertThrows(IOException.class, () -> new ReloadingSslContext(files));
 
     made.replace("own", "next");
     assertNotSame(first, port.get());

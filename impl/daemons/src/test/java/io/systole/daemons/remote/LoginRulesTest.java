@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.node.access.LoginRules;
+import io.systole.node.access.LoginThrottle;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 final class LoginRulesTest {
 
   private long now = Long.MAX_VALUE - 5;
-  private final LoginRules rules = new LoginRules(() -> now);
+  private final LoginThrottle rules = new LoginThrottle(() -> now);
 
-  private LoginRules.Place place(String address) {
+  private LoginThrottle.Place place(String address) {
     return connected(address).orElseThrow();
   }
 
-  private Optional<LoginRules.Place> connected(String address) {
+  private Optional<LoginThrottle.Place> connected(String address) {
     try {
       return rules.connected(InetAddress.getByName(address));
     } catch (UnknownHostException e) {
@@ -37,7 +37,7 @@ final class LoginRulesTest {
 
   @Test
   void eachWrongPasswordMakesItsAddressWaitLonger() {
-    LoginRules.Place guesser = place("192.0.2.1");
+    LoginThrottle.Place guesser = place("192.0.2.1");
     List<Long> delays = new ArrayList<>();
     for (int i = 0; i < 7; i++) {
       delays.add(guesser.delay().toMillis());
@@ -47,15 +47,15 @@ final class LoginRulesTest {
     assertEquals(Duration.ZERO, place("192.0.2.2").delay());
     pass(Duration.ofSeconds(3));
     assertEquals(Duration.ofSeconds(1), place("192.0.2.1").delay());
-    pass(LoginRules.FORGOTTEN);
+    pass(LoginThrottle.FORGOTTEN);
     assertEquals(Duration.ZERO, guesser.delay());
     guesser.failed();
-    assertEquals(LoginRules.FIRST_DELAY, guesser.delay());
+    assertEquals(LoginThrottle.FIRST_DELAY, guesser.delay());
   }
 
   @Test
   void aRightPasswordEndsTheDelay() {
-    LoginRules.Place place = place("192.0.2.1");
+    LoginThrottle.Place place = place("192.0.2.1");
     place.failed();
     place.failed();
     assertTrue(place.succeeded());
@@ -65,19 +65,19 @@ final class LoginRulesTest {
   @Test
   void aNetworkOfIpv6IsOneAddress() {
     place("2001:db8::1").failed();
-    assertEquals(LoginRules.FIRST_DELAY, place("2001:db8::2").delay());
+    assertEquals(LoginThrottle.FIRST_DELAY, place("2001:db8::2").delay());
     assertEquals(Duration.ZERO, place("2001:db8:0:1::2").delay());
   }
 
   @Test
   void refusedStrangersDoNotDisplaceAKnownClient() {
-    LoginRules.Place known = place("192.0.2.7");
+    LoginThrottle.Place known = place("192.0.2.7");
     assertTrue(known.succeeded());
     known.close();
-    for (int i = 0; i < LoginRules.MAX_LOGINS; i++) {
+    for (int i = 0; i < LoginThrottle.MAX_LOGINS; i++) {
       place("198.51.100." + i);
     }
-    for (int i = 0; i < LoginRules.MAX_ADDRESSES; i++) {
+    for (int i = 0; i < LoginThrottle.MAX_ADDRESSES; i++) {
       assertEquals(Optional.empty(), connected("2001:db8:0:" + i + "::1"));
     }
     place("127.0.0.1");
@@ -86,31 +86,31 @@ final class LoginRulesTest {
 
   @Test
   void strangersDoNotTakeThePlacesOfLocalAndKnownClients() {
-    LoginRules.Place known = place("192.0.2.7");
+    LoginThrottle.Place known = place("192.0.2.7");
     assertTrue(known.succeeded());
     known.close();
-    List<LoginRules.Place> strangers = new ArrayList<>();
-    for (int i = 0; i < LoginRules.MAX_LOGINS; i++) {
+    List<LoginThrottle.Place> strangers = new ArrayList<>();
+    for (int i = 0; i < LoginThrottle.MAX_LOGINS; i++) {
       strangers.add(place("198.51.100." + i));
     }
     assertEquals(Optional.empty(), connected("203.0.113.1"));
-    assertEquals(LoginRules.Origin.KNOWN, place("192.0.2.7").origin());
-    assertEquals(LoginRules.Origin.LOCAL, place("127.0.0.1").origin());
+    assertEquals(LoginThrottle.Origin.KNOWN, place("192.0.2.7").origin());
+    assertEquals(LoginThrottle.Origin.LOCAL, place("127.0.0.1").origin());
     strangers.getFirst().close();
     strangers.getFirst().close();
-    assertEquals(LoginRules.Origin.OTHER, place("203.0.113.1").origin());
+    assertEquals(LoginThrottle.Origin.OTHER, place("203.0.113.1").origin());
     assertEquals(Optional.empty(), connected("203.0.113.2"));
   }
 
   @Test
   void sessionsAreBoundedAndTheirEndMakesRoom() {
-    List<LoginRules.Place> sessions = new ArrayList<>();
-    for (int i = 0; i < LoginRules.MAX_SESSIONS; i++) {
-      LoginRules.Place place = place("192.0.2.1");
+    List<LoginThrottle.Place> sessions = new ArrayList<>();
+    for (int i = 0; i < LoginThrottle.MAX_SESSIONS; i++) {
+      LoginThrottle.Place place = place("192.0.2.1");
       assertTrue(place.succeeded());
       sessions.add(place);
     }
-    LoginRules.Place more = place("192.0.2.1");
+    LoginThrottle.Place more = place("192.0.2.1");
     assertFalse(more.succeeded());
     sessions.getLast().close();
     assertTrue(more.succeeded());
@@ -118,13 +118,13 @@ final class LoginRulesTest {
 
   @Test
   void whatIsRememberedIsBounded() {
-    LoginRules.Place first = place("10.0.0.0");
+    LoginThrottle.Place first = place("10.0.0.0");
     first.failed();
-    for (int i = 1; i <= LoginRules.MAX_ADDRESSES + 100; i++) {
+    for (int i = 1; i <= LoginThrottle.MAX_ADDRESSES + 100; i++) {
       place("10.1." + i / 256 + "." + i % 256).close();
     }
     // It is still connected, and so not forgotten.
-    assertEquals(LoginRules.FIRST_DELAY, place("10.0.0.0").delay());
+    assertEquals(LoginThrottle.FIRST_DELAY, place("10.0.0.0").delay());
     first.close();
   }
 }

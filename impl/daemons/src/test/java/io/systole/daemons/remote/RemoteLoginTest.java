@@ -3,7 +3,7 @@ package io.systole.daemons.remote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.node.access.LoginRules;
+import io.systole.node.access.LoginThrottle;
 import io.systole.node.access.RemoteAccounts;
 import io.systole.posix.PrivateFiles;
 import io.systole.remote.PacemakerFrames;
@@ -52,11 +52,12 @@ final class RemoteLoginTest {
     log.setUseParentHandlers(false);
     log.setFilter(line -> logged.add(line.getMessage()));
     login =
-        new RemoteLogin(new RemoteAccounts(accounts), new LoginRules(System::nanoTime), LIMIT, log);
+        new RemoteLogin(
+            new RemoteAccounts(accounts), new LoginThrottle(System::nanoTime), LIMIT, log);
     listener =
         RemoteListener.start(
             new ServerSocket(0, 100, InetAddress.getLoopbackAddress()),
-            new RemoteSession.Shared(login, _ -> {}, _ -> {}, new OlderVersions(), log));
+            new RemoteSession.Shared(login, _ -> {}, _ -> {}, new CibVersionMask(), log));
   }
 
   @AfterEach
@@ -131,7 +132,7 @@ final class RemoteLoginTest {
   void idleConnectionsMakeRoomAndSessionsStay() throws Exception {
     Socket session = connect();
     assertEquals("cib_result", logIn(session, "ann", "pw").orElseThrow().name());
-    for (int i = 0; i < 2 * LoginRules.MAX_LOGINS; i++) {
+    for (int i = 0; i < 2 * LoginThrottle.MAX_LOGINS; i++) {
       connect();
     }
     // The limit of the idle ones ends before that of whoever comes when they are closed.

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.ipc.IpcRequest;
-import io.systole.node.access.LoginRules;
+import io.systole.node.access.LoginThrottle;
 import io.systole.node.access.RemoteAccounts;
 import io.systole.node.access.RemoteTls;
 import io.systole.node.config.NodeConfiguration;
@@ -70,12 +70,12 @@ final class RemoteTlsTest {
             new RemoteSession.Shared(
                 new RemoteLogin(
                     new RemoteAccounts(accounts),
-                    new LoginRules(System::nanoTime),
+                    new LoginThrottle(System::nanoTime),
                     limit,
                     Logger.getAnonymousLogger()),
                 RemoteTlsTest::answer,
                 _ -> {},
-                new OlderVersions(),
+                new CibVersionMask(),
                 Logger.getAnonymousLogger()));
   }
 

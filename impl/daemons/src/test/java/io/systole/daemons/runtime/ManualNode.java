@@ -2,8 +2,8 @@ package io.systole.daemons.runtime;
 
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
+import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.Conversation;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.Trace;
 import io.systole.node.Builds;
@@ -194,7 +194,7 @@ public final class ManualNode implements RoleContext, Platform {
   }
 
   @Override
-  public Conversation connect(String role, ClientListener listener) throws IpcException {
+  public AsyncClient connect(String role, ClientListener listener) throws IpcException {
     return played(role).connect(listener);
   }
 

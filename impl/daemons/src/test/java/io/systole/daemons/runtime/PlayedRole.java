@@ -1,7 +1,7 @@
 package io.systole.daemons.runtime;
 
+import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.Conversation;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.xml.Element;
@@ -78,7 +78,7 @@ public final class PlayedRole {
     return attempts;
   }
 
-  Conversation connect(ClientListener listener) throws IpcException {
+  AsyncClient connect(ClientListener listener) throws IpcException {
     attempts++;
     if (absent) {
       throw failure("absent");
@@ -104,7 +104,7 @@ public final class PlayedRole {
     return new IpcException(IpcException.Kind.ABSENT, new IpcError(code, code, "none"));
   }
 
-  private final class Connection implements Conversation {
+  private final class Connection implements AsyncClient {
 
     private final ClientListener listener;
     private boolean subscribed;

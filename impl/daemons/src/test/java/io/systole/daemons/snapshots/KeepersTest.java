@@ -81,7 +81,7 @@ final class KeepersTest {
         "value='-1'>value='0', \"\""
       })
   void aPlanWithActionsIsKeptInItsSeries(String changes, String kept) throws Exception {
-    try (PlanKeeper keeper = new PlanKeeper(node)) {
+    try (PlanInputRecorder keeper = new PlanInputRecorder(node)) {
       plan(keeper, cib(changes));
       plan(keeper, cib(changes));
     }
@@ -97,7 +97,7 @@ final class KeepersTest {
         started
             .replace("</status>", second + "</status>")
             .replace("</nodes>", "<node id='2' uname='n2'/></nodes>");
-    try (PlanKeeper keeper = new PlanKeeper(node)) {
+    try (PlanInputRecorder keeper = new PlanInputRecorder(node)) {
       plan(keeper, Cib.of(Xml.parse(twice)));
     }
     assertEquals("pe-error-1", written().getFirst().label());
@@ -106,7 +106,7 @@ final class KeepersTest {
   @Test
   void aDiskThatHangsHoldsBackABoundedNumberOfPlans() throws Exception {
     int room = SnapshotWriter.MAX_WAITING_BYTES / SnapshotWriter.TASK_BYTES;
-    try (PlanKeeper keeper = new PlanKeeper(node)) {
+    try (PlanInputRecorder keeper = new PlanInputRecorder(node)) {
       for (int i = 0; i < room + 5; i++) {
         plan(keeper, cib("low>" + i));
         run(packer);
@@ -124,7 +124,7 @@ final class KeepersTest {
 
   @Test
   void aBoundedNumberOfCibsWaitsToBePacked() throws Exception {
-    try (PlanKeeper keeper = new PlanKeeper(node)) {
+    try (PlanInputRecorder keeper = new PlanInputRecorder(node)) {
       for (int i = 0; i < 2 * SnapshotWriter.MAX_UNPACKED; i++) {
         plan(keeper, cib("low>" + i));
       }
@@ -137,7 +137,7 @@ final class KeepersTest {
   void aDiskThatFailsIsOneWarning() throws Exception {
     Path state = Files.createDirectories(node.configuration().state());
     Path obstacle = Files.createFile(state.resolve(SnapshotFiles.FOLDER));
-    try (PlanKeeper keeper = new PlanKeeper(node)) {
+    try (PlanInputRecorder keeper = new PlanInputRecorder(node)) {
       plan(keeper, cib("low>1"));
       plan(keeper, cib("low>2"));
       run(packer);
@@ -151,19 +151,19 @@ final class KeepersTest {
 
   @Test
   void aStateIsKeptWhenItHasSettledWithTheTimeOfItsLastChange() throws Exception {
-    StateKeeper keeper = new StateKeeper(node, () -> dc);
+    StateSnapshotRecorder keeper = new StateSnapshotRecorder(node, () -> dc);
     for (int epoch = 1; epoch <= 10; epoch++) {
       keeper.cibChanged(cib("epoch='1'>epoch='" + epoch + "'"));
       node.driver().pass(Duration.ofMillis(400));
     }
     assertEquals(List.of(), times());
-    node.driver().pass(StateKeeper.LOOK.multipliedBy(2));
+    node.driver().pass(StateSnapshotRecorder.LOOK.multipliedBy(2));
     assertEquals(List.of(3600L), times());
   }
 
   @Test
   void aStateThatNeverSettlesIsKeptNowAndThen() throws Exception {
-    StateKeeper keeper = new StateKeeper(node, () -> dc);
+    StateSnapshotRecorder keeper = new StateSnapshotRecorder(node, () -> dc);
     for (int epoch = 1; epoch <= 130; epoch++) {
       keeper.cibChanged(cib("epoch='1'>epoch='" + epoch + "'"));
       node.driver().pass(Duration.ofMillis(500));
@@ -173,27 +173,27 @@ final class KeepersTest {
 
   @Test
   void attributesAloneAreKeptSeldom() throws Exception {
-    StateKeeper keeper = new StateKeeper(node, () -> dc);
+    StateSnapshotRecorder keeper = new StateSnapshotRecorder(node, () -> dc);
     for (int minute = 0; minute < 15; minute++) {
       keeper.cibChanged(cib("low>" + minute + " num_updates='0'>num_updates='" + minute + "'"));
       node.driver().pass(Duration.ofMinutes(1));
     }
-    assertEquals(List.of(0L, StateKeeper.ATTRIBUTES_ALONE.toMillis()), times());
+    assertEquals(List.of(0L, StateSnapshotRecorder.ATTRIBUTES_ALONE.toMillis()), times());
   }
 
   @Test
   void aNodeThatHasJoinedNoDcKeepsNothing() throws Exception {
     dc = Optional.empty();
-    try (StateKeeper keeper = new StateKeeper(node, () -> dc)) {
+    try (StateSnapshotRecorder keeper = new StateSnapshotRecorder(node, () -> dc)) {
       keeper.cibChanged(cib(""));
-      node.driver().pass(StateKeeper.LONGEST_WAIT);
+      node.driver().pass(StateSnapshotRecorder.LONGEST_WAIT);
     }
     assertEquals(List.of(), times());
   }
 
   @Test
   void aNodeThatStopsKeepsItsLastState() throws Exception {
-    try (StateKeeper keeper = new StateKeeper(node, () -> dc)) {
+    try (StateSnapshotRecorder keeper = new StateSnapshotRecorder(node, () -> dc)) {
       keeper.cibChanged(cib(""));
       dc = Optional.empty();
     }
@@ -207,14 +207,14 @@ final class KeepersTest {
     packing = Duration.ofMillis(1500);
     writing = Duration.ofHours(1);
     Duration before = node.elapsed();
-    try (StateKeeper keeper = new StateKeeper(node, () -> dc)) {
+    try (StateSnapshotRecorder keeper = new StateSnapshotRecorder(node, () -> dc)) {
       keeper.cibChanged(cib(""));
     }
     assertEquals(SnapshotWriter.LAST_WRITES, node.elapsed().minus(before));
     assertEquals(1, node.logged("WARNING the last plans and states were not written").size());
   }
 
-  private static void plan(PlanKeeper keeper, Cib cib) {
+  private static void plan(PlanInputRecorder keeper, Cib cib) {
     Plan live = new Planner().planLive(cib.root(), 0, Duration.ZERO);
     keeper.planned(cib, live, live.graph().toXml(), Instant.EPOCH);
   }

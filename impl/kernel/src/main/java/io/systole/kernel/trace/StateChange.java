@@ -52,8 +52,8 @@ public record StateChange(String path, Json before, Json after) {
   public String toString() {
     return (path.isEmpty() ? "state" : path)
         + ": "
-        + Canonical.json(before)
+        + CanonicalJson.json(before)
         + " -> "
-        + Canonical.json(after);
+        + CanonicalJson.json(after);
   }
 }

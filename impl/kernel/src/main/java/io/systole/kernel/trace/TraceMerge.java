@@ -78,7 +78,7 @@ public final class TraceMerge {
     if (headers.isEmpty()) {
       return ImmutableList.of();
     }
-    merge.lines.add(Canonical.json(header(headers)));
+    merge.lines.add(CanonicalJson.json(header(headers)));
     merge.all();
     return merge.lines.build();
   }

@@ -84,7 +84,7 @@ public final class TraceReader {
     if (!header.get("v").equals(new Json.Decimal(Integer.toString(TraceHeader.VERSION)))) {
       problem(
           Kind.BAD_HEADER,
-          "v is " + Canonical.json(header.get("v")) + " and not " + TraceHeader.VERSION);
+          "v is " + CanonicalJson.json(header.get("v")) + " and not " + TraceHeader.VERSION);
     }
     partial =
         header.get("constants") instanceof Json.Members constants
@@ -104,7 +104,8 @@ public final class TraceReader {
     String expected = Long.toString(line - 1);
     if (!members.get("i").equals(new Json.Decimal(expected))) {
       problem(
-          Kind.BROKEN_INDEX, "i is " + Canonical.json(members.get("i")) + " and not " + expected);
+          Kind.BROKEN_INDEX,
+          "i is " + CanonicalJson.json(members.get("i")) + " and not " + expected);
     }
   }
 
@@ -138,7 +139,7 @@ public final class TraceReader {
   }
 
   private void checkDigest(String who, String field, Json.Members step, String digest) {
-    String actual = Canonical.digest(step.get(field));
+    String actual = CanonicalJson.digest(step.get(field));
     if (!actual.equals(digest)) {
       problem(Kind.WRONG_DIGEST, who + ": " + field + " has digest " + actual + ", not " + digest);
     }
@@ -147,7 +148,7 @@ public final class TraceReader {
   /** Checks the digest of a whole step, without the index, which changes in a merge. */
   private void checkWhole(String who, Json.Members step) {
     String actual =
-        Canonical.digest(
+        CanonicalJson.digest(
             Maps.filterKeys(step.members(), name -> !name.equals("i") && !name.equals("digest")));
     if (!actual.equals(text(step, "digest"))) {
       problem(Kind.WRONG_DIGEST, who + ": the event, the cause or the effects were changed");
@@ -162,7 +163,7 @@ public final class TraceReader {
     }
     if (step.get("sends") instanceof Json.Items(ImmutableList<Json> sends)) {
       for (Json send : sends) {
-        String message = Canonical.json(send);
+        String message = CanonicalJson.json(send);
         sent.add(message.substring(1, message.length() - 1));
         // Two processes of a node that started in the same millisecond may use the same message id.
         if (!senders.add(text(step, "machine") + " " + message)) {

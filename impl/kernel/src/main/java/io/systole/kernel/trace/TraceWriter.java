@@ -33,7 +33,7 @@ public final class TraceWriter implements Trace {
   public TraceWriter(TraceHeader header, Consumer<String> lines, UnaryOperator<Object> shown) {
     this.lines = lines;
     this.shown = shown;
-    lines.accept(Canonical.json(header));
+    lines.accept(CanonicalJson.json(header));
   }
 
   /** A machine's last state and its digest, so that the next step need not compute it again. */
@@ -44,7 +44,7 @@ public final class TraceWriter implements Trace {
     StringBuilder out = new StringBuilder(1024);
     int content = begin(out).length() + 1;
     who(out, step.node(), step.machine());
-    Canonical json = new Canonical(out, shown);
+    CanonicalJson json = new CanonicalJson(out, shown);
 
     out.append(",\"incarnation\":").append(step.incarnation());
     out.append(",\"seq\":").append(step.seq()).append(",\"action\":");
@@ -59,16 +59,16 @@ public final class TraceWriter implements Trace {
     out.append(",\"effects\":");
     json.value(step.effects());
     step.refusal().ifPresent(r -> out.append(",\"refused\":\"").append(r.name()).append('"'));
-    String digest = Canonical.digestOfJson("{" + out.substring(content) + "}");
+    String digest = CanonicalJson.digestOfJson("{" + out.substring(content) + "}");
     lines.accept(out.append(",\"digest\":\"").append(digest).append("\"}").toString());
   }
 
   public void fault(Fault fault) {
     StringBuilder out = new StringBuilder(128);
     begin(out).append(",\"fault\":");
-    Canonical.append(out, fault.getClass().getSimpleName());
+    CanonicalJson.append(out, fault.getClass().getSimpleName());
     out.append(",\"args\":");
-    new Canonical(out, shown).arguments(fault);
+    new CanonicalJson(out, shown).arguments(fault);
     lines.accept(out.append('}').toString());
   }
 
@@ -79,21 +79,21 @@ public final class TraceWriter implements Trace {
     String pre =
         !first && known != null && isSame(known.state(), step.pre())
             ? known.digest()
-            : Canonical.digestOfJson(json(step.pre()));
+            : CanonicalJson.digestOfJson(json(step.pre()));
     out.append(",\"pre\":\"").append(pre).append('"');
     if (first) {
       out.append(",\"initial\":");
       out.append(json(step.pre()));
     }
     String state = json(step.post());
-    String post = isSame(step.post(), step.pre()) ? pre : Canonical.digestOfJson(state);
+    String post = isSame(step.post(), step.pre()) ? pre : CanonicalJson.digestOfJson(state);
     last.put(key, new Last(step.post(), post));
     out.append(",\"post\":\"").append(post).append("\",\"state\":").append(state);
   }
 
   private String json(Object state) {
     StringBuilder out = new StringBuilder(1024);
-    new Canonical(out, shown).value(state);
+    new CanonicalJson(out, shown).value(state);
     return out.toString();
   }
 
@@ -104,9 +104,9 @@ public final class TraceWriter implements Trace {
 
   private static void who(StringBuilder out, NodeName node, String machine) {
     out.append(",\"node\":");
-    Canonical.append(out, node);
+    CanonicalJson.append(out, node);
     out.append(",\"machine\":");
-    Canonical.append(out, machine);
+    CanonicalJson.append(out, machine);
   }
 
   private static ImmutableList<String> names(ImmutableList<MessageId> ids) {

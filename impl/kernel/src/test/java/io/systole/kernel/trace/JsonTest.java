@@ -21,7 +21,7 @@ class JsonTest {
         "\"\\u00e9\\/\\b\\f\"|\"é/\\u0008\\u000c\"",
       })
   void readsWhatIsJson(String text, String canonical) throws JsonException {
-    assertEquals(canonical, Canonical.json(Json.parse(text)));
+    assertEquals(canonical, CanonicalJson.json(Json.parse(text)));
   }
 
   @ParameterizedTest

@@ -90,7 +90,7 @@ class TraceTest {
         tampered(
             "a step begins elsewhere",
             Kind.BROKEN_CHAIN,
-            lines -> edit(lines, 3, Canonical.digest(new Till.State(15)), "0".repeat(16))),
+            lines -> edit(lines, 3, CanonicalJson.digest(new Till.State(15)), "0".repeat(16))),
         tampered(
             "a message from nowhere",
             Kind.UNKNOWN_MESSAGE,

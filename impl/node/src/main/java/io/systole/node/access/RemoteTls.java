@@ -50,7 +50,8 @@ public final class RemoteTls {
       if (remote.certificates().isEmpty()) {
         throw new IOException("<remote> has no certificate, key and ca, and is not anonymous");
       }
-      return new RenewingServer(new RenewingContext(remote.certificates().get()), address, port);
+      return new RenewingServer(
+          new ReloadingSslContext(remote.certificates().get()), address, port);
     } catch (GeneralSecurityException e) {
       throw new IOException("the certificates can't be used: " + e.getMessage(), e);
     }
@@ -159,9 +160,9 @@ public final class RemoteTls {
   /** A server socket that uses the current certificate files for each new connection. */
   private static final class RenewingServer extends ServerSocket {
 
-    private final RenewingContext context;
+    private final ReloadingSslContext context;
 
-    RenewingServer(RenewingContext context, InetAddress address, int port) throws IOException {
+    RenewingServer(ReloadingSslContext context, InetAddress address, int port) throws IOException {
       super(port, BACKLOG, address);
       this.context = context;
     }

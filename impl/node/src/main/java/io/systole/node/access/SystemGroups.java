@@ -7,8 +7,8 @@ import io.systole.cib.CibSection;
 import io.systole.cib.acl.CibUser;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
-import io.systole.posix.Memberships;
-import io.systole.posix.Memberships.Groups;
+import io.systole.posix.GroupMembershipCache;
+import io.systole.posix.GroupMembershipCache.Groups;
 
 /** Looks up the system groups of a user, for the CIB's access control lists (ACLs). */
 public final class SystemGroups {
@@ -21,7 +21,7 @@ public final class SystemGroups {
    * @throws IpcException if the ACLs name groups, and the lookup of the user's groups fails
    */
   public static CibUser user(String name, Cib cib) throws IpcException {
-    return user(name, "", cib, Memberships.system().of(name));
+    return user(name, "", cib, GroupMembershipCache.system().of(name));
   }
 
   /**

@@ -79,7 +79,7 @@ public final class Secrets implements SecretSource {
 
   /** A node's secrets, cached so that a daemon can monitor, stop and fence if the disk fails. */
   public static Secrets remembered(NodeConfiguration configuration) {
-    return new Secrets(configuration, new RememberedFiles(Secrets::content));
+    return new Secrets(configuration, new FallbackFileCache(Secrets::content));
   }
 
   public Path folder() {

@@ -56,7 +56,7 @@ public final class Actions {
 
   private static Actions of(ActionsBuilder actions) {
     ClusterState cluster = actions.cluster;
-    new StatedOrderings(actions).add();
+    new ConfiguredOrderings(actions).add();
     new BuiltInOrderings(actions).add();
     HistoryChecks histories = new HistoryChecks(actions);
     histories.add();

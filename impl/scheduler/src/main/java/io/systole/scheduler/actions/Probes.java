@@ -91,7 +91,7 @@ final class Probes {
     return node.isRemote()
         && !node.remoteWasFenced()
         && connection != null
-        && RemoteReach.of(actions, node, connection) == RemoteReach.BROKEN;
+        && RemoteReachability.of(actions, node, connection) == RemoteReachability.BROKEN;
   }
 
   private void add(Resource resource, Node node) {

@@ -141,10 +141,10 @@ final class RemoteOrderings {
   // Remote nodes
 
   private void addRemote(Action action, Node node, Resource connection) {
-    RemoteReach reach = RemoteReach.of(actions, node, connection);
+    RemoteReachability reach = RemoteReachability.of(actions, node, connection);
     switch (action.task) {
       case START, PROMOTE, MIGRATE_FROM -> {
-        if (reach == RemoteReach.BROKEN) {
+        if (reach == RemoteReachability.BROKEN) {
           // The resources that ran there may need recovery first.
           after(connection, action, FIRST_IMPLIES_THEN);
         } else {
@@ -153,7 +153,7 @@ final class RemoteOrderings {
       }
       case STOP, MIGRATE_TO -> addLeaving(action, node, connection, reach);
       case DEMOTE -> {
-        if (reach == RemoteReach.MOVING || reach == RemoteReach.UNSURE) {
+        if (reach == RemoteReachability.MOVING || reach == RemoteReachability.UNSURE) {
           after(connection, action);
         }
       }
@@ -161,7 +161,7 @@ final class RemoteOrderings {
     }
   }
 
-  private void addLeaving(Action stop, Node node, Resource connection, RemoteReach reach) {
+  private void addLeaving(Action stop, Node node, Resource connection, RemoteReachability reach) {
     switch (reach) {
       case REACHED -> before(stop, connection, THEN_IMPLIES_FIRST);
       case BROKEN ->
@@ -176,12 +176,13 @@ final class RemoteOrderings {
     }
   }
 
-  private void addOther(Action action, Node node, Resource connection, RemoteReach reach) {
+  private void addOther(Action action, Node node, Resource connection, RemoteReachability reach) {
     boolean probe = action.is(Task.MONITOR) && action.interval == 0;
-    if (probe && reach == RemoteReach.BROKEN) {
+    if (probe && reach == RemoteReachability.BROKEN) {
       actions.conditions = actions.conditions.lost(node, FenceCause.UNREACHABLE_AND_UNKNOWN);
     }
-    boolean closing = reach == RemoteReach.CLOSED && !connection.status().running().isEmpty();
+    boolean closing =
+        reach == RemoteReachability.CLOSED && !connection.status().running().isEmpty();
     if (action.interval == 0 && closing) {
       // Before the connection closes, it must be known that nothing still runs on the node.
       before(action, connection, UNRUNNABLE_FIRST_BLOCKS);

@@ -43,11 +43,11 @@ final class Assigner {
     this.order = new NodeOrder(assignment);
     this.colocations = new Colocations(preferences);
     this.colocationScores = new ColocationScores(assignment, colocations);
-    Instances instances = new Instances(assignment, order);
+    InstanceMatcher instances = new InstanceMatcher(assignment, order);
     this.effect = new ColocationEffect(assignment, instances);
     this.utilization = new UtilizationRule(assignment, colocations);
     InstanceOrder instanceOrder = new InstanceOrder(assignment, colocations, colocationScores);
-    Spreading spreading = new Spreading(assignment, this);
+    InstanceSpreader spreading = new InstanceSpreader(assignment, this);
     CloneAssigner.ColocationInputs colocation =
         new CloneAssigner.ColocationInputs(colocations, colocationScores, effect);
     this.clones = new CloneAssigner(assignment, this, spreading, instanceOrder, colocation);
@@ -57,7 +57,7 @@ final class Assigner {
   Assignment assign() {
     List<Resource> sequence = cluster.topLevel();
     if (assignment.capacity.counts()) {
-      sequence = new ResourceOrder(assignment, order, colocationScores).sorted(sequence);
+      sequence = new AssignmentSequence(assignment, order, colocationScores).sorted(sequence);
     }
     for (Resource resource : sequence) {
       if (resource.isConnection()) {

@@ -15,14 +15,14 @@ final class BundleAssigner {
 
   private final AssignmentBuilder assignment;
   private final Assigner assigner;
-  private final Spreading spreading;
+  private final InstanceSpreader spreading;
   private final InstanceOrder order;
   private final ColocationEffect effect;
 
   BundleAssigner(
       AssignmentBuilder assignment,
       Assigner assigner,
-      Spreading spreading,
+      InstanceSpreader spreading,
       InstanceOrder order,
       ColocationEffect effect) {
     this.assignment = assignment;
@@ -46,7 +46,7 @@ final class BundleAssigner {
     assignment.show(bundle);
     order.sort(bundle);
     int wanted = bundle.replicas().size();
-    spreading.spread(bundle, new Spreading.Limit(bundle.replicasPerHost(), wanted));
+    spreading.spread(bundle, new InstanceSpreader.Limit(bundle.replicasPerHost(), wanted));
     for (Replica replica : bundle.replicas()) {
       assignParts(bundle, replica, prefer, stopIfNone);
     }

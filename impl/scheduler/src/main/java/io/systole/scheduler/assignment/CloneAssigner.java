@@ -13,7 +13,7 @@ final class CloneAssigner {
   private final Colocations colocations;
   private final ColocationScores colocationScores;
   private final InstanceOrder order;
-  private final Spreading spreading;
+  private final InstanceSpreader spreading;
   private final PromotionRule promotion;
 
   /** The helpers that apply colocations to the scores of an instance. */
@@ -23,7 +23,7 @@ final class CloneAssigner {
   CloneAssigner(
       AssignmentBuilder assignment,
       Assigner assigner,
-      Spreading spreading,
+      InstanceSpreader spreading,
       InstanceOrder order,
       ColocationInputs colocation) {
     this.assignment = assignment;
@@ -53,7 +53,7 @@ final class CloneAssigner {
     }
     assignment.show(clone);
     order.sort(clone);
-    spreading.spread(clone, new Spreading.Limit(clone.cloneNodeMax(), clone.cloneMax()));
+    spreading.spread(clone, new InstanceSpreader.Limit(clone.cloneNodeMax(), clone.cloneMax()));
     if (clone.promotable()) {
       promotion.promote(clone);
     }

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class ColocationEffect {
 
   private final AssignmentBuilder assignment;
-  private final Instances instances;
+  private final InstanceMatcher instances;
 
-  ColocationEffect(AssignmentBuilder assignment, Instances instances) {
+  ColocationEffect(AssignmentBuilder assignment, InstanceMatcher instances) {
     this.assignment = assignment;
     this.instances = instances;
   }
@@ -173,7 +173,7 @@ final class ColocationEffect {
       List<Node> nodes = new ArrayList<>();
       for (Resource instance : assignment.children(clone)) {
         Node node = assignment.location(instance);
-        if (node != null && !Instances.blocked(instance) && hasRole(colocation, instance)) {
+        if (node != null && !InstanceMatcher.blocked(instance) && hasRole(colocation, instance)) {
           nodes.add(node);
         }
       }
@@ -245,7 +245,7 @@ final class ColocationEffect {
               && node != null
               && assignment.state(assignment.roleBearer(instance), false)
                   == colocation.primaryRole()
-              && !Instances.blocked(instance)
+              && !InstanceMatcher.blocked(instance)
               && value(colocation, node).equals(value(colocation, at));
     }
     if (together) {

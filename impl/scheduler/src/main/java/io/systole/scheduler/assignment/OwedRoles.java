@@ -6,7 +6,7 @@ import com.google.common.collect.Sets;
 import io.systole.cib.history.Duty;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Duties;
-import io.systole.scheduler.preferences.Outcome;
+import io.systole.scheduler.preferences.RecoveryOutcome;
 import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -96,7 +96,7 @@ final class OwedRoles {
     if (!duties.bindAny()) {
       return;
     }
-    Outcome planned = Outcome.empty();
+    RecoveryOutcome planned = RecoveryOutcome.empty();
     List<Resource> placed =
         assignment.cluster.resources().stream()
             .filter(one -> one.isPrimitive() && assignment.location(one) != null)
@@ -108,7 +108,7 @@ final class OwedRoles {
         .forEach(one -> limit(one, duties.outcome(one)));
   }
 
-  private void limit(Resource primitive, Outcome owed) {
+  private void limit(Resource primitive, RecoveryOutcome owed) {
     Node node = node(primitive);
     if (primitive.status().running().isEmpty() && !owed.isActive(primitive, node)) {
       assignment.withheld.add(primitive);

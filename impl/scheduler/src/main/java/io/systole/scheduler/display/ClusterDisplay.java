@@ -12,7 +12,7 @@ public final class ClusterDisplay {
 
   private final View view;
   private final Request request;
-  private final Source source;
+  private final StatusSource source;
 
   /**
    * Selects the content of the display.
@@ -33,15 +33,15 @@ public final class ClusterDisplay {
     }
   }
 
-  public ClusterDisplay(ClusterState cluster, Request request, Source source) {
+  public ClusterDisplay(ClusterState cluster, Request request, StatusSource source) {
     this.request = request;
     this.source = source;
     this.view =
         new View(
             cluster,
             request.details(),
-            Names.ofNodes(cluster, request.node()),
-            new ResourceFilter(Names.ofResources(cluster, request.resource())));
+            NameFilter.ofNodes(cluster, request.node()),
+            new ResourceFilter(NameFilter.ofResources(cluster, request.resource())));
   }
 
   /** Displays some sections of a simulated cluster. Times are in UTC, as in a simulation. */
@@ -49,7 +49,7 @@ public final class ClusterDisplay {
     return new ClusterDisplay(
         cluster,
         new Request(sections, ImmutableSet.of(), "", "", ""),
-        Source.ofFile(ZoneOffset.UTC));
+        StatusSource.ofFile(ZoneOffset.UTC));
   }
 
   /** Writes the status as text for people. */

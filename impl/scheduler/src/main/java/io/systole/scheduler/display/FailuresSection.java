@@ -12,9 +12,9 @@ import java.util.Optional;
 final class FailuresSection {
 
   private final View view;
-  private final Moments moments;
+  private final StatusTimes moments;
 
-  FailuresSection(View view, Moments moments) {
+  FailuresSection(View view, StatusTimes moments) {
     this.view = view;
     this.moments = moments;
   }

@@ -19,9 +19,9 @@ final class FencingSection {
 
   private final View view;
   private final ImmutableSet<Section> sections;
-  private final Source source;
+  private final StatusSource source;
 
-  FencingSection(View view, ImmutableSet<Section> sections, Source source) {
+  FencingSection(View view, ImmutableSet<Section> sections, StatusSource source) {
     this.view = view;
     this.sections = sections;
     this.source = source;

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class HistorySection {
 
   private final View view;
-  private final Moments moments;
+  private final StatusTimes moments;
   private final boolean operations;
 
-  HistorySection(View view, ImmutableSet<Section> sections, Moments moments) {
+  HistorySection(View view, ImmutableSet<Section> sections, StatusTimes moments) {
     this.view = view;
     this.moments = moments;
     this.operations = sections.contains(Section.OPERATIONS);

@@ -8,9 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which resources are shown when a display is limited to some names. */
-record ResourceFilter(Names names) {
+record ResourceFilter(NameFilter names) {
 
-  static final ResourceFilter NONE = new ResourceFilter(Names.ALL);
+  static final ResourceFilter NONE = new ResourceFilter(NameFilter.ALL);
 
   /** Returns the name that selects a resource. Instances of an anonymous clone share one. */
   static String name(Resource resource) {

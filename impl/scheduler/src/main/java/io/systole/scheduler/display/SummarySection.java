@@ -17,9 +17,9 @@ final class SummarySection {
   private final View view;
   private final ClusterState cluster;
   private final ImmutableSet<Section> sections;
-  private final Source source;
+  private final StatusSource source;
 
-  SummarySection(View view, ImmutableSet<Section> sections, Source source) {
+  SummarySection(View view, ImmutableSet<Section> sections, StatusSource source) {
     this.view = view;
     this.cluster = view.cluster();
     this.sections = sections;

@@ -11,9 +11,9 @@ import java.util.Optional;
 final class TicketsSection {
 
   private final ClusterState cluster;
-  private final Moments moments;
+  private final StatusTimes moments;
 
-  TicketsSection(ClusterState cluster, Moments moments) {
+  TicketsSection(ClusterState cluster, StatusTimes moments) {
     this.cluster = cluster;
     this.moments = moments;
   }

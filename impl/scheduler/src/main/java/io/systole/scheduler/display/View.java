@@ -13,7 +13,10 @@ import java.util.Optional;
  * @param nodes the names of the nodes to show
  */
 record View(
-    ClusterState cluster, ImmutableSet<Detail> details, Names nodes, ResourceFilter resources) {
+    ClusterState cluster,
+    ImmutableSet<Detail> details,
+    NameFilter nodes,
+    ResourceFilter resources) {
 
   /** The feature set shown for a node that is too old to report one. */
   private static final String OLD_FEATURES = "<3.15.1";
@@ -23,7 +26,7 @@ record View(
     return new View(
         cluster,
         Sets.immutableEnumSet(ImmutableSet.copyOf(details)),
-        Names.ALL,
+        NameFilter.ALL,
         ResourceFilter.NONE);
   }
 

@@ -11,7 +11,7 @@ import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import io.systole.scheduler.underway.UnderWay;
+import io.systole.scheduler.underway.LedgerView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -38,7 +38,7 @@ final class ActionGraph {
   final Map<Action, Map<String, String>> told = new LinkedHashMap<>();
 
   /** Empty unless the plan is a live one. */
-  final Optional<Rounds> rounds;
+  final Optional<NotificationRounds> rounds;
 
   final Map<Action, LedgerStep> ledgerSteps = new LinkedHashMap<>();
   final SetMultimap<Action, String> marks = LinkedHashMultimap.create();
@@ -55,14 +55,14 @@ final class ActionGraph {
   /** By resource index: the placeholders, which stand in for missing ends of orderings. */
   private final List<List<Action>> placeholders;
 
-  ActionGraph(Actions actions, List<Ordering> orderings, Optional<UnderWay> underWay) {
+  ActionGraph(Actions actions, List<Ordering> orderings, Optional<LedgerView> underWay) {
     this.actions = actions;
     this.orderings = orderings;
     this.table = actions.table();
     this.placeholders =
         new ArrayList<>(Collections.nCopies(actions.cluster().resources().size(), List.of()));
     table.all().forEach(this::include);
-    this.rounds = underWay.map(entries -> new Rounds(this, entries));
+    this.rounds = underWay.map(entries -> new NotificationRounds(this, entries));
   }
 
   private void include(Action action) {

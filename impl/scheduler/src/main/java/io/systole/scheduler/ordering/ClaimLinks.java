@@ -10,22 +10,22 @@ import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.underway.LedgerNames;
 import io.systole.scheduler.underway.OpenClaims;
-import io.systole.scheduler.underway.Subjects;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Makes activations wait until the conflicting claims are resolved, as the ledger does. */
 final class ClaimLinks {
 
-  private final Agenda agenda;
+  private final LiveActions agenda;
   private final OpenClaims claims;
-  private final UnheardNodes unheard;
+  private final UnconnectedNodes unheard;
 
-  ClaimLinks(Agenda agenda, OpenClaims claims) {
+  ClaimLinks(LiveActions agenda, OpenClaims claims) {
     this.agenda = agenda;
     this.claims = claims;
-    this.unheard = new UnheardNodes(agenda, claims.unheard());
+    this.unheard = new UnconnectedNodes(agenda, claims.unheard());
   }
 
   /** The claims that no action of this plan ends or confirms. They have to count as active. */
@@ -117,7 +117,7 @@ final class ClaimLinks {
         && probesOfAccess(node).isEmpty()
         && !later
         && !node.pending()
-        && (open.resource().needsFencing() || Subjects.isReachable(node));
+        && (open.resource().needsFencing() || LedgerNames.isReachable(node));
   }
 
   /** The probes that show whether a remote node is connected. */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * A change of the configuration clears failures, which erases the reason for a recovery and may
  * free a node. So the clean-up comes after the stops of the resource, and before its activations.
  */
-record Cleanups(Agenda agenda, DutyStatement duties) {
+record Cleanups(LiveActions agenda, DutyRecorder duties) {
   void order() {
     agenda.all(one -> one.is(Task.CLEAR_FAIL_COUNT)).forEach(this::order);
   }

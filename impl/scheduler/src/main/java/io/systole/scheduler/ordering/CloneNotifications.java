@@ -15,7 +15,7 @@ import io.systole.scheduler.ordering.NotificationRound.Place;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import io.systole.scheduler.underway.Subjects;
+import io.systole.scheduler.underway.LedgerNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,10 +31,14 @@ import java.util.stream.Stream;
 final class CloneNotifications {
 
   /** The objects that the notifications of all clones share. */
-  record Shared(Agenda agenda, Rounds rounds, BegunLinks begun, DutyStatement duties) {}
+  record Shared(
+      LiveActions agenda,
+      NotificationRounds rounds,
+      RunningOperationLinks begun,
+      DutyRecorder duties) {}
 
   private final Shared shared;
-  private final Agenda agenda;
+  private final LiveActions agenda;
   private final Resource clone;
   private final List<Action> planned;
 
@@ -193,7 +197,7 @@ final class CloneNotifications {
 
   private boolean isUntouchable(Resource instance) {
     return !agenda.assignment().managed(instance)
-        && instance.status().running().stream().anyMatch(Subjects::isReachable);
+        && instance.status().running().stream().anyMatch(LedgerNames::isReachable);
   }
 
   /** The instances whose role a planned fencing ends, even if their own actions are blocked. */
@@ -202,8 +206,8 @@ final class CloneNotifications {
     for (Resource instance : clone.primitives().toList()) {
       if (task == Task.STOP || instance.status().role() == Role.PROMOTED) {
         instance.status().running().stream()
-            .filter(
-                node -> !Subjects.isReachable(node) && agenda.on(node).anyMatch(Action::isFencing))
+            .filter(node ->
+                !LedgerNames.isReachable(node) && agenda.on(node).anyMatch(Action::isFencing))
             .forEach(
                 node -> all.put(new Place(instance.nameOnNodes(), node.name()), instance.id()));
       }
@@ -217,7 +221,7 @@ final class CloneNotifications {
             new Duty(
                 one.getValue(),
                 new NodeName(one.getKey().node()),
-                Rounds.notification(task),
+                NotificationRounds.notification(task),
                 "",
                 ""))
         .toList();
@@ -289,7 +293,8 @@ final class CloneNotifications {
     reached.keySet().stream()
         .flatMap(place -> Stream.ofNullable(agenda.cluster.node(place.node())))
         .forEach(node ->
-            shared.begun.byOrders(new BegunLinks.Begun(clone, round.task(), node, end), _ -> true));
+            shared.begun.byOrders(
+                new RunningOperationLinks.Begun(clone, round.task(), node, end), _ -> true));
   }
 
   /**

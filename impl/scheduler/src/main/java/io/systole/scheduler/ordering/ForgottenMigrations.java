@@ -21,12 +21,12 @@ import java.util.stream.Stream;
  * <p>Nothing can be fenced without quorum, but probes must still find the resources to stop. So the
  * probe then runs at once. The ledger keeps its entry, and a plan with quorum repeats it.
  */
-record ForgottenMigrations(Agenda agenda) {
+record ForgottenMigrations(LiveActions agenda) {
 
   /**
    * @param unheard the remote nodes that may hold anything
    */
-  void order(UnheardNodes unheard) {
+  void order(UnconnectedNodes unheard) {
     List<Intent> early = agenda.underWay.earlyProbes();
     agenda.ledger.keep(early, List.of());
     early.stream().filter(Intent::isOpen).map(agenda.ledger::begun).forEach(agenda::replanAfter);

@@ -37,7 +37,7 @@ final class NotificationLists {
   }
 
   /** Adds the instances that an earlier plan has fenced, as that plan would have listed them. */
-  private void addFenced(Rounds rounds) {
+  private void addFenced(NotificationRounds rounds) {
     Map<Place, String> promoted = rounds.fencedOrAnnounced(clone, Task.DEMOTE);
     // A round of stops does not go on after new demotions.
     Map<Place, String> stopped =

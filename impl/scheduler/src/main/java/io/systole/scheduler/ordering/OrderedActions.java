@@ -10,8 +10,8 @@ import io.systole.scheduler.actions.Actions;
 import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
+import io.systole.scheduler.underway.LedgerView;
 import io.systole.scheduler.underway.OpenClaims;
-import io.systole.scheduler.underway.UnderWay;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,10 @@ public final class OrderedActions {
   private List<OpenClaims.Open> unsettled = List.of();
 
   private OrderedActions(
-      Actions actions, List<Ordering> asked, Optional<UnderWay> underWay, List<Action> cancelled) {
+      Actions actions,
+      List<Ordering> asked,
+      Optional<LedgerView> underWay,
+      List<Action> cancelled) {
     List<Ordering> orderings = asked;
     ActionGraph last = propagate(new ActionGraph(actions, orderings, underWay), cancelled);
     for (int pass = 1; pass < MAX_PASSES; pass++) {
@@ -64,16 +67,16 @@ public final class OrderedActions {
     if (!stuck.isEmpty() || !unstoppable.isEmpty()) {
       ordered = live(claims, actions.monitoring(stuck, unstoppable));
     }
-    Agenda agenda = new Agenda(ordered, ordered.graph, claims.underWay());
+    LiveActions agenda = new LiveActions(ordered, ordered.graph, claims.underWay());
     ClaimLinks links = new ClaimLinks(agenda, claims);
     ordered.unsettled = links.beyondReach();
-    new LiveRules(agenda, links, ordered.graph.rounds.orElseThrow()).apply();
+    new LedgerOrderings(agenda, links, ordered.graph.rounds.orElseThrow()).apply();
     return ordered;
   }
 
   private static OrderedActions live(OpenClaims claims, Actions actions) {
     List<Ordering> orderings = UnchangedResources.ordersThatMatter(actions);
-    Optional<UnderWay> underWay = Optional.of(claims.underWay());
+    Optional<LedgerView> underWay = Optional.of(claims.underWay());
     List<Action> restarts = RepeatedRestarts.of(actions);
     OrderedActions ordered = new OrderedActions(actions, orderings, underWay, restarts);
     List<Action> needless = RepeatedRestarts.withoutCause(restarts, ordered);
@@ -84,7 +87,7 @@ public final class OrderedActions {
 
   private static ActionGraph propagate(ActionGraph graph, List<Action> cancelled) {
     cancelled.forEach(graph.flags::cancel);
-    new Resolver(graph).resolve();
+    new OrderingResolver(graph).resolve();
     new GuestLinks(graph).drop();
     new Propagation(graph).run();
     return graph;

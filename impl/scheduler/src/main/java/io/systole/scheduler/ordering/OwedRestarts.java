@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A lost resource has no stop that could follow the stops of its dependents. So its start waits for
  * their stops. Otherwise a later plan would find it running, and would not restart them.
  */
-record OwedRestarts(Agenda agenda) {
+record OwedRestarts(LiveActions agenda) {
 
   void order() {
     for (Ordering ordering : agenda.orderings()) {

@@ -42,9 +42,9 @@ final class Propagation {
   private final ActionGraph graph;
   private final Flags flags;
   private final CollectiveActions collectives;
-  private final Effects effects;
+  private final RelationApplier effects;
   private final Interleaving interleaving;
-  private final Blocking blocking;
+  private final ColocationBlocking blocking;
   private final Deque<Action> waiting = new ArrayDeque<>();
   private final BitSet queued = new BitSet();
   private int depth;
@@ -53,9 +53,9 @@ final class Propagation {
     this.graph = graph;
     this.flags = graph.flags;
     this.collectives = new CollectiveActions(graph);
-    this.effects = new Effects(graph);
+    this.effects = new RelationApplier(graph);
     this.interleaving = new Interleaving(graph, this);
-    this.blocking = new Blocking(graph, this);
+    this.blocking = new ColocationBlocking(graph, this);
   }
 
   void run() {
@@ -172,7 +172,7 @@ final class Propagation {
     Action then = link.then;
     Node firstNode = place(first);
     Node thenNode = place(then);
-    if (link.has(Relation.IF_ON_SAME_NODE) && Effects.apart(firstNode, thenNode)) {
+    if (link.has(Relation.IF_ON_SAME_NODE) && RelationApplier.apart(firstNode, thenNode)) {
       link.flags = 0;
       return 0;
     }

@@ -10,7 +10,7 @@ import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.Subjects;
+import io.systole.scheduler.underway.LedgerNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Orders the actions of a guest whose connection is stopped while its machine runs, as during a
  * migration of that machine. A live plan reconnects such a guest, and does not fence it.
  */
-record Reconnections(Agenda agenda) {
+record Reconnections(LiveActions agenda) {
 
   /** Whether the plan reconnects each guest that it has spared from fencing. */
   static boolean areComplete(OrderedActions plan) {
@@ -65,7 +65,7 @@ record Reconnections(Agenda agenda) {
   }
 
   /** Makes the orders for a guest, and the dependents of its resources, wait for its connection. */
-  void awaitConnections(BegunLinks begun) {
+  void awaitConnections(RunningOperationLinks begun) {
     for (Node guest :
         Iterables.filter(agenda.cluster.nodes(), one -> one.isGuest() && !one.online())) {
       agenda
@@ -139,7 +139,7 @@ record Reconnections(Agenda agenda) {
     return guest
             .machine()
             .map(one -> one.status().onlyRunning())
-            .filter(Subjects::isReachable)
+            .filter(LedgerNames::isReachable)
             .isPresent()
         && requireNonNull(guest.connection()).status().running().isEmpty()
         && agenda.on(guest).noneMatch(Action::isFencing)

@@ -10,7 +10,7 @@ import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.preferences.Families;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.Subjects;
+import io.systole.scheduler.underway.LedgerNames;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
  * may run. The plan then has restarts and notifications in its family that the probe would make
  * needless. So these actions wait for the probe, unless an urgent stop needs them.
  */
-record RefreshedFamilies(Agenda agenda) {
+record RefreshedFamilies(LiveActions agenda) {
   private static final ImmutableSet<Task> DISTURBING =
       ImmutableSet.of(Task.STOP, Task.DEMOTE, Task.MIGRATE_TO, Task.NOTIFY);
 
@@ -59,6 +59,6 @@ record RefreshedFamilies(Agenda agenda) {
   }
 
   private boolean isRequired(Action takedown) {
-    return agenda.stopsForQuorum() || Subjects.mustEnd(requireNonNull(takedown.resource()));
+    return agenda.stopsForQuorum() || LedgerNames.mustEnd(requireNonNull(takedown.resource()));
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Marks the actions that remove a premise of the plan, so that the DC plans again after them. */
-record Replans(Agenda agenda) {
+record Replans(LiveActions agenda) {
 
   void add() {
     agenda

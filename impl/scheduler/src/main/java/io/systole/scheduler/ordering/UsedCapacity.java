@@ -7,7 +7,7 @@ import com.google.common.collect.Lists;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
-import io.systole.scheduler.ordering.BegunLinks.Begun;
+import io.systole.scheduler.ordering.RunningOperationLinks.Begun;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * A plan gives away the capacity of resources that are still stopping, or that have not been probed
  * on a node. Where the node has no room for both, the arriving resources wait.
  */
-record UsedCapacity(Agenda agenda) {
+record UsedCapacity(LiveActions agenda) {
 
   void hold(ListMultimap<Node, Begun> stops) {
     if (agenda.cluster.options().placementStrategy().equals("default")) {

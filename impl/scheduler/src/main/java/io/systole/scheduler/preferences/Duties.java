@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stored duties that bind a live plan. They bind a family until all are done, or until the
- * family's {@link Grounds} change. Meanwhile its resources go where the first plan has sent them.
+ * family's {@link RecoveryDigest} change. Meanwhile its resources go where the first plan has sent
+ * them.
  *
  * <p>Spec: {@code Binding} of Duties.
  */
@@ -48,7 +49,7 @@ public final class Duties {
   private final Set<Resource> finished = new LinkedHashSet<>();
 
   private final Map<Resource, Optional<Node>> goals = new LinkedHashMap<>();
-  private final Map<Resource, Outcome> outcomes = new LinkedHashMap<>();
+  private final Map<Resource, RecoveryOutcome> outcomes = new LinkedHashMap<>();
   private final SetMultimap<Resource, Duty.Kind> undoing = LinkedHashMultimap.create();
   private final List<Step> fenced = new ArrayList<>();
   private final List<Step> unshown = new ArrayList<>();
@@ -73,9 +74,9 @@ public final class Duties {
       return duties;
     }
     stored.forEach(one -> duties.places.put(one.id(), duties.places.size()));
-    Grounds grounds = new Grounds(cluster, preferences);
+    RecoveryDigest grounds = new RecoveryDigest(cluster, preferences);
     for (Families.Family family : Families.of(cluster, preferences, stored)) {
-      Outcome outcome = Outcome.of(family);
+      RecoveryOutcome outcome = RecoveryOutcome.of(family);
       String now = grounds.of(family, outcome);
       if (family.duties().stream().allMatch(one -> one.grounds().equals(now))) {
         duties.take(cluster, family, outcome);
@@ -85,7 +86,7 @@ public final class Duties {
   }
 
   /** The stored duties, plus goals for the subjects of an aim, as if these had duties too. */
-  static Duties towards(ClusterState cluster, Preferences preferences, Aim aim) {
+  static Duties towards(ClusterState cluster, Preferences preferences, PlacementGoal aim) {
     Duties duties = of(cluster, preferences);
     duties.aim(
         cluster,
@@ -146,18 +147,18 @@ public final class Duties {
       }
     }
     steps.stream().filter(one -> renewed.contains(one.id())).forEach(kept::add);
-    Grounds grounds = new Grounds(cluster, preferences);
+    RecoveryDigest grounds = new RecoveryDigest(cluster, preferences);
     boolean reviewing = isReview(cluster);
     List<Duty> restated = new ArrayList<>();
     for (Families.Family family : Families.of(cluster, preferences, kept)) {
-      Outcome outcome = Outcome.of(family);
+      RecoveryOutcome outcome = RecoveryOutcome.of(family);
       String digest = grounds.of(family, outcome);
       family.duties().forEach(one -> restated.add(one.on(digest)));
       Duty first = family.duties().getFirst();
       if (!reviewing
           && renewed.contains(first.id())
           && !finished.contains(family.members().getFirst())
-          && new Room(cluster, preferences, outcome).isLeftIn(family)) {
+          && new ReviewEstimate(cluster, preferences, outcome).isLeftIn(family)) {
         restated.add(new Duty(first.resource(), first.node(), Duty.Kind.REVIEW, "", digest));
       }
     }
@@ -175,14 +176,14 @@ public final class Duties {
   }
 
   /** The {@link #family families} whose open starts and promotions {@code planned} includes. */
-  public Set<Resource> servedBy(Outcome planned) {
+  public Set<Resource> servedBy(RecoveryOutcome planned) {
     return open.keySet().stream()
         .filter(family -> open.get(family).stream().allMatch(planned::includes))
         .collect(toImmutableSet());
   }
 
   /** The state of a primitive's family after its duties. */
-  public Outcome outcome(Resource primitive) {
+  public RecoveryOutcome outcome(Resource primitive) {
     return requireNonNull(outcomes.get(primitive));
   }
 
@@ -320,7 +321,7 @@ public final class Duties {
     return primitive.status().lastCall(node).filter(call -> !call.call().equals(duty.lastCall()));
   }
 
-  private void take(ClusterState cluster, Families.Family family, Outcome outcome) {
+  private void take(ClusterState cluster, Families.Family family, RecoveryOutcome outcome) {
     SetMultimap<String, Resource> byName = LinkedHashMultimap.create();
     family.members().stream()
         .filter(Resource::isPrimitive)
@@ -362,7 +363,7 @@ public final class Duties {
     }
   }
 
-  private void aim(ClusterState cluster, List<Resource> members, Outcome outcome) {
+  private void aim(ClusterState cluster, List<Resource> members, RecoveryOutcome outcome) {
     members.stream().filter(Resource::isPrimitive).forEach(one -> outcomes.put(one, outcome));
     members.forEach(one -> send(cluster, one, outcome));
   }
@@ -407,7 +408,7 @@ public final class Duties {
   }
 
   /** Sets the goal of a family member. A replica's parts get none: their node is fixed. */
-  private void send(ClusterState cluster, Resource member, Outcome outcome) {
+  private void send(ClusterState cluster, Resource member, RecoveryOutcome outcome) {
     Resource parent = member.parent();
     if (member.isClone() && !member.unique()) {
       if (parent == null) {
@@ -425,7 +426,7 @@ public final class Duties {
   }
 
   /** Distributes nodes among instances. Each keeps its node if it can; migrating ones pick next. */
-  private void share(Collection<Resource> instances, List<Node> nodes, Outcome outcome) {
+  private void share(Collection<Resource> instances, List<Node> nodes, RecoveryOutcome outcome) {
     List<Node> free = new ArrayList<>(nodes);
     List<Resource> others = new ArrayList<>();
     for (Resource instance : instances) {
@@ -462,7 +463,7 @@ public final class Duties {
   }
 
   /** Records a goal. An inactive resource without duties is left to the assignment. */
-  private void sendTo(Resource resource, Optional<Node> node, Outcome outcome) {
+  private void sendTo(Resource resource, Optional<Node> node, RecoveryOutcome outcome) {
     Optional<Node> goal =
         node.filter(one -> resource.primitives().anyMatch(part -> outcome.isActive(part, one)));
     if (goal.isPresent()
@@ -473,7 +474,7 @@ public final class Duties {
   }
 
   /** A resource's goal nodes, in the order of the owed starts, as an ordered clone needs. */
-  private List<Node> nodes(ClusterState cluster, Resource resource, Outcome outcome) {
+  private List<Node> nodes(ClusterState cluster, Resource resource, RecoveryOutcome outcome) {
     List<String> names = resource.primitives().map(Resource::nameOnNodes).distinct().toList();
     return Stream.concat(
             names.stream()

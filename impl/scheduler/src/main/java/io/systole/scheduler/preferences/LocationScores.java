@@ -18,7 +18,7 @@ import java.util.Optional;
 public final class LocationScores {
 
   private final ClusterState cluster;
-  private final Lookup lookup;
+  private final ResourceLookup lookup;
 
   /**
    * The score of one resource on one node.
@@ -30,7 +30,7 @@ public final class LocationScores {
 
   private LocationScores(ClusterState cluster) {
     this.cluster = cluster;
-    this.lookup = new Lookup(cluster);
+    this.lookup = new ResourceLookup(cluster);
   }
 
   /** All entries, in the order of the constraints. */

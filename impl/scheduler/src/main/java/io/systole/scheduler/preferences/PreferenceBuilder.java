@@ -17,7 +17,7 @@ import java.util.Optional;
 final class PreferenceBuilder {
 
   final ClusterState cluster;
-  final Lookup lookup;
+  final ResourceLookup lookup;
   final RecheckTime recheck;
   final List<Duty> ofPrimaries;
   final List<Scores> scores = new ArrayList<>();
@@ -34,7 +34,7 @@ final class PreferenceBuilder {
 
   PreferenceBuilder(ClusterState cluster) {
     this.cluster = cluster;
-    this.lookup = new Lookup(cluster);
+    this.lookup = new ResourceLookup(cluster);
     this.recheck = new RecheckTime(cluster);
     this.ofPrimaries = FailedPrimaries.duties(cluster);
   }
@@ -43,7 +43,7 @@ final class PreferenceBuilder {
     return MultimapBuilder.linkedHashKeys().arrayListValues().build();
   }
 
-  Preferences build(Optional<Aim> aim) {
+  Preferences build(Optional<PlacementGoal> aim) {
     boolean symmetric = cluster.options().symmetric();
     Scores nowhere = new Scores(cluster.nodes().size());
     Scores anywhere = nowhere.copy();

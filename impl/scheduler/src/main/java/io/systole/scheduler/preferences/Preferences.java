@@ -43,7 +43,7 @@ public final class Preferences {
   /** A location constraint that counts only for one role. */
   public record LocationForRole(String id, Role role, Scores scores) {}
 
-  Preferences(PreferenceBuilder b, Optional<Aim> aim) {
+  Preferences(PreferenceBuilder b, Optional<PlacementGoal> aim) {
     this.scores = ImmutableList.copyOf(b.scores);
     this.roleLocations = ImmutableListMultimap.copyOf(b.roleLocations);
     this.groupLocations = ImmutableListMultimap.copyOf(b.groupLocations);
@@ -67,7 +67,7 @@ public final class Preferences {
   }
 
   /** Like {@code of}, but resources go to the aim's nodes wherever they may run there. */
-  public static Preferences towards(ClusterState cluster, Aim aim) {
+  public static Preferences towards(ClusterState cluster, PlacementGoal aim) {
     return new PreferenceBuilder(cluster).build(Optional.of(aim));
   }
 

@@ -77,7 +77,7 @@ public final class Changes {
     }
     boolean withdrawn = ordered.withdrawn(resource);
     Node next = withdrawn ? null : plan.assignment().node(resource);
-    Node current = Placement.current(resource);
+    Node current = CurrentNode.current(resource);
     boolean nothing = current == null && (next == null || resource.orphan());
     if (!nothing && plan.assignment().managed(resource)) {
       new OfPrimitive(resource, current, next).add();

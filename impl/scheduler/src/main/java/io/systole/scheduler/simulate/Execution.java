@@ -28,7 +28,7 @@ final class Execution {
   private final StatusDraft draft;
   private final ImmutableList<OperationSpec> failures;
   private final Set<String> names = new LinkedHashSet<>();
-  private final ImmutableList.Builder<Executed> executed = ImmutableList.builder();
+  private final ImmutableList.Builder<ExecutedAction> executed = ImmutableList.builder();
   private final Map<String, Set<String>> startedAfterReset = new TreeMap<>();
   private final long now;
   private final int lastCall;
@@ -38,7 +38,7 @@ final class Execution {
    *
    * @param cib the CIB after the execution
    */
-  record Result(Element cib, ImmutableList<Executed> executed, GraphRunner.End end) {}
+  record Result(Element cib, ImmutableList<ExecutedAction> executed, GraphRunner.End end) {}
 
   private Execution(Plan plan, ImmutableList<OperationSpec> failures, int lastCall) {
     this.lastCall = lastCall;
@@ -119,12 +119,12 @@ final class Execution {
     String task = action.attribute("operation", "");
     String node = action.attribute("on_node", "");
     if (action.is("pseudo_event")) {
-      executed.add(new Executed.PseudoAction(action.attribute("operation_key", ""), node));
+      executed.add(new ExecutedAction.PseudoAction(action.attribute("operation_key", ""), node));
     } else if (Task.of(task) == Task.FENCE) {
       fence(action, node);
     } else if (action.is("crm_event")) {
       String resource = action.child("primitive").map(Element::id).orElse("");
-      executed.add(new Executed.ClusterAction(task, resource, node));
+      executed.add(new ExecutedAction.ClusterAction(task, resource, node));
     } else {
       return operate(action, task, node);
     }
@@ -137,7 +137,7 @@ final class Execution {
 
   private void fence(Element action, String target) {
     String how = attributes(action).attribute(META + "stonith_action", "");
-    executed.add(new Executed.Fencing(target, how));
+    executed.add(new ExecutedAction.Fencing(target, how));
     if (how.equals("on")) {
       return;
     }
@@ -155,12 +155,12 @@ final class Execution {
     Element primitive = action.child("primitive").orElseThrow();
     String resource = nameOf(primitive);
     if (UNRECORDED.contains(task)) {
-      executed.add(new Executed.ResourceAction(resource, task, 0, node));
+      executed.add(new ExecutedAction.ResourceAction(resource, task, 0, node));
       return true;
     }
     Element attributes = attributes(action);
     long interval = interval(action);
-    executed.add(new Executed.ResourceAction(resource, task, interval, node));
+    executed.add(new ExecutedAction.ResourceAction(resource, task, interval, node));
     int expected =
         (int) Values.leadingNumber(attributes.attribute(META + "op_target_rc", "0")).orElse(0);
     StatusDraft.NodeDraft state = draft.node(node, action.attribute("on_node_uuid", node));
@@ -173,7 +173,7 @@ final class Execution {
           || failure.matches(primitive.id(), task, interval, node)) {
         rc = failure.rc();
         fails = true;
-        executed.add(new Executed.Pretence(Integer.parseInt(action.id()), rc));
+        executed.add(new ExecutedAction.Pretence(Integer.parseInt(action.id()), rc));
         executed.addAll(FailCounting.add(state, failure, fatal(task), now));
         break;
       }

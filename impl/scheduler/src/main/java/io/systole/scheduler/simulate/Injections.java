@@ -78,7 +78,7 @@ public record Injections(
         cib = cib.with("have-quorum", injections.quorum);
       }
       if (!injections.watchdog.isEmpty()) {
-        cib = Watchdog.set(cib, injections.watchdog);
+        cib = WatchdogOption.set(cib, injections.watchdog);
       }
       return new Result(cib, ImmutableList.copyOf(done), ImmutableList.copyOf(complaints));
     }

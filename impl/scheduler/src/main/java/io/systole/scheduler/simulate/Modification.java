@@ -82,7 +82,8 @@ public sealed interface Modification {
   }
 
   /** A node's attribute is set. */
-  record OfAttribute(String name, String value, String node) implements Modification, Executed {
+  record OfAttribute(String name, String value, String node)
+      implements Modification, ExecutedAction {
 
     @Override
     public String text() {

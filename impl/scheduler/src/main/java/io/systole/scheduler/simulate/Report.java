@@ -22,7 +22,7 @@ interface Report {
 
   void changes(List<Change> changes);
 
-  void transition(List<Executed> executed);
+  void transition(List<ExecutedAction> executed);
 
   void after(ClusterState cluster);
 

@@ -1,16 +1,16 @@
 package io.systole.scheduler.simulate;
 
 import com.google.common.collect.ImmutableSet;
-import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.display.Section;
 import io.systole.scheduler.display.StatusText;
+import io.systole.scheduler.display.TextOutline;
 import io.systole.scheduler.state.ClusterState;
 import java.util.List;
 
 /** A report for people, as Pacemaker's tools lay it out. */
 final class TextReport implements Report {
 
-  private final Bullets out = new Bullets();
+  private final TextOutline out = new TextOutline();
   private final ImmutableSet<Section> extras;
 
   TextReport(ImmutableSet<Section> extras) {
@@ -61,11 +61,11 @@ final class TextReport implements Report {
   }
 
   @Override
-  public void transition(List<Executed> executed) {
+  public void transition(List<ExecutedAction> executed) {
     out.blank();
     out.begin("Executing Cluster Transition");
-    for (Executed action : executed) {
-      if (action instanceof Executed.Pretence) {
+    for (ExecutedAction action : executed) {
+      if (action instanceof ExecutedAction.Pretence) {
         out.line(action.text());
       } else {
         out.item(action.text());

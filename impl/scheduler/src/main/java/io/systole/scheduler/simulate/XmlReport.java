@@ -72,10 +72,10 @@ final class XmlReport implements Report {
   }
 
   @Override
-  public void transition(List<Executed> executed) {
+  public void transition(List<ExecutedAction> executed) {
     Element.Builder list = Element.builder("transition");
-    for (Executed action : executed) {
-      if (!(action instanceof Executed.Pretence)) {
+    for (ExecutedAction action : executed) {
+      if (!(action instanceof ExecutedAction.Pretence)) {
         list.child(action.xml());
       }
     }

@@ -67,8 +67,8 @@ final class ClusterReader {
   final List<ClusterState.UnresolvedFailure> unresolvedFailures = new ArrayList<>();
   final List<ClusterState.FailedOperation> failedOperations = new ArrayList<>();
   private final SetMultimap<Node, String> notedFailures = LinkedHashMultimap.create();
-  final Definitions.Known defined;
-  final RecordedHistories histories;
+  final DefinitionCache.Known defined;
+  final HistoryCache histories;
   long recheckBy;
   private boolean heedsTickets = true;
   boolean quorate;
@@ -76,11 +76,11 @@ final class ClusterReader {
   Options.NoQuorumPolicy noQuorumPolicy = Options.NoQuorumPolicy.STOP;
 
   ClusterReader(Element cib, long now, Origin origin) {
-    this(cib, now, origin, Recollection.fresh(FailureAges.BY_DATE));
+    this(cib, now, origin, ReaderCache.fresh(FailureAges.BY_DATE));
   }
 
   /** A reader that reuses the cached results from the previous CIB. */
-  ClusterReader(Element cib, long now, Origin origin, Recollection earlier) {
+  ClusterReader(Element cib, long now, Origin origin, ReaderCache earlier) {
     this.origin = origin;
     this.cib = cib;
     this.now = now;

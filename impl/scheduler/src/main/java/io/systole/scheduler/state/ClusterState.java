@@ -118,7 +118,7 @@ public final class ClusterState {
   }
 
   /** Reads a live cluster's CIB, reusing the cached results from the previous CIB. */
-  public static ClusterState read(Element cib, long nowEpochSeconds, Recollection earlier) {
+  public static ClusterState read(Element cib, long nowEpochSeconds, ReaderCache earlier) {
     return new ClusterReader(cib, nowEpochSeconds, Origin.LIVE, earlier).read();
   }
 
@@ -287,7 +287,7 @@ public final class ClusterState {
   /** A copy of this state in which the resources with these ids cannot migrate. */
   public ClusterState withoutMigration(Set<String> ids) {
     ClusterState fresh =
-        new ClusterReader(cib, now, origin, Recollection.fresh(failCounts.ages)).read();
+        new ClusterReader(cib, now, origin, ReaderCache.fresh(failCounts.ages)).read();
     fresh.resources.stream()
         .filter(resource -> ids.contains(resource.id()))
         .forEach(resource -> resource.status.unmigratable = true);

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration of a resource, independent of the status. All instances of a clone share one,
- * and so do successive plans ({@link Definitions}). Rarely needed parts are read at first use and
- * cached. Not thread-safe.
+ * and so do successive plans ({@link DefinitionCache}). Rarely needed parts are read at first use
+ * and cached. Not thread-safe.
  */
 final class Definition {
 

@@ -16,7 +16,7 @@ final class HistoryReader {
   private final ResourceReader resources;
   private final HistoryOwners owners;
   private final ResultReader results;
-  private final Activity activity;
+  private final HistoryConclusions activity;
   private final ShutdownLocks locks;
   private final Absences absences;
   private final Map<Node, NodeHistories> byNode = new LinkedHashMap<>();
@@ -26,7 +26,7 @@ final class HistoryReader {
     this.absences = cluster.absences;
     this.resources = new ResourceReader(cluster);
     this.owners = new HistoryOwners(cluster, resources);
-    this.activity = new Activity(cluster);
+    this.activity = new HistoryConclusions(cluster);
     this.locks = new ShutdownLocks(cluster);
     this.results = new ResultReader(cluster, activity);
   }

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class Migrations {
 
   private final ClusterReader cluster;
-  private final Activity activity;
+  private final HistoryConclusions activity;
 
-  Migrations(ClusterReader cluster, Activity activity) {
+  Migrations(ClusterReader cluster, HistoryConclusions activity) {
     this.cluster = cluster;
     this.activity = activity;
   }

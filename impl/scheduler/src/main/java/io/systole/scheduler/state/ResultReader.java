@@ -17,12 +17,12 @@ final class ResultReader {
   private final ClusterReader cluster;
   private final OperationMeta metas;
   private final Migrations migrations;
-  private final Expiry expiry;
+  private final FailureExpiry expiry;
 
-  ResultReader(ClusterReader cluster, Activity activity) {
+  ResultReader(ClusterReader cluster, HistoryConclusions activity) {
     this.cluster = cluster;
     this.metas = new OperationMeta(cluster);
-    this.expiry = new Expiry(cluster);
+    this.expiry = new FailureExpiry(cluster);
     this.migrations = new Migrations(cluster, activity);
   }
 

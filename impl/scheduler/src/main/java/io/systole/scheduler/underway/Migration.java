@@ -31,7 +31,7 @@ public record Migration(
     Digests.Change change) {
 
   /** The migrations in the ledger, each with the stops and reloads on its source and target. */
-  static List<Migration> among(UnderWay underWay) {
+  static List<Migration> among(LedgerView underWay) {
     Map<List<String>, Migration> found = new LinkedHashMap<>();
     for (Intent first : underWay.entries()) {
       String source = first.meta("migrate_source");
@@ -45,7 +45,7 @@ public record Migration(
     return List.copyOf(found.values());
   }
 
-  private static Migration of(UnderWay underWay, Intent first, NodeName source, NodeName target) {
+  private static Migration of(LedgerView underWay, Intent first, NodeName source, NodeName target) {
     ImmutableList<Intent> entries =
         underWay.entriesOf(first.call().resource()).stream()
             .filter(one -> one.kept() || one.call().migrates())
@@ -72,7 +72,7 @@ public record Migration(
   }
 
   /** Whether the resource has arrived, and the maintenance of the source holds its stop back. */
-  boolean isHalted(UnderWay underWay) {
+  boolean isHalted(LedgerView underWay) {
     return hasArrived()
         && entry(Task.STOP).isEmpty()
         && underWay.isReachable(source)
@@ -80,7 +80,7 @@ public record Migration(
   }
 
   /** Whether the resource can still arrive on the target, or has arrived there. */
-  boolean canGoOn(UnderWay underWay) {
+  boolean canGoOn(LedgerView underWay) {
     boolean arrives = entry(Task.MIGRATE_FROM).isPresent();
     return underWay.isReachable(target)
         && entries.stream().filter(one -> one.call().migrates()).allMatch(underWay::succeeds)
@@ -94,7 +94,7 @@ public record Migration(
   }
 
   /** After a new connection, a source only reports that it may hold the resource. */
-  private boolean mayHaveStayed(UnderWay underWay) {
+  private boolean mayHaveStayed(LedgerView underWay) {
     return entry(Task.MIGRATE_TO).filter(to -> to.stage() == Intent.Stage.DONE).isPresent()
         && Sighting.of(
                 source, StatusHistories.of(underWay.present().cib(), resource, source), _ -> false)
@@ -107,12 +107,12 @@ public record Migration(
    * Whether the histories suffice for a plan: an operation after the arrival has failed, or an
    * administrator or a DC without a ledger has taken the resource over.
    */
-  boolean isLeftToHistory(UnderWay underWay) {
+  boolean isLeftToHistory(LedgerView underWay) {
     if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == Intent.Stage.LOST)) {
       return false;
     }
     boolean failed = entries.stream().anyMatch(one -> one.stage() == Intent.Stage.FAILED);
-    Subjects subjects = underWay.subjects();
+    LedgerNames subjects = underWay.subjects();
     Optional<HistoryEntry> last =
         underWay.isReachable(source)
             ? subjects.last(resource, subjects.node(source))

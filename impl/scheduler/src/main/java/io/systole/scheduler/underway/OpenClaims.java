@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param unheard the remote nodes whose claims are known only after the next connection
  */
 public record OpenClaims(
-    UnderWay underWay, List<Open> probed, List<Open> possiblyActive, List<Node> unheard) {
+    LedgerView underWay, List<Open> probed, List<Open> possiblyActive, List<Node> unheard) {
 
   /**
    * A claim with its resource and node.
@@ -43,7 +43,7 @@ public record OpenClaims(
    */
   public record Open(Claim claim, Resource resource, Node node, boolean refuted) {}
 
-  public static OpenClaims of(UnderWay underWay) {
+  public static OpenClaims of(LedgerView underWay) {
     List<Claim> claims = Stream.concat(unproven(underWay), underWay.claims().stream()).toList();
     List<Node> unheard =
         claims.stream()
@@ -85,7 +85,7 @@ public record OpenClaims(
   }
 
   /** The early probes that have found nothing, and are still to be repeated. */
-  private static Stream<Claim> unproven(UnderWay underWay) {
+  private static Stream<Claim> unproven(LedgerView underWay) {
     return underWay.earlyProbes().stream()
         .filter(probe -> !probe.isOpen() && underWay.canFence())
         .map(probe -> Claim.of(probe.call().resource(), probe.call().node(), Claim.Role.LEFT, ""));
@@ -95,7 +95,7 @@ public record OpenClaims(
    * The pairs of resource and node whose claims a migration, the stop of a possibly active resource
    * or a running operation will resolve.
    */
-  private static Set<List<String>> planned(UnderWay underWay) {
+  private static Set<List<String>> planned(LedgerView underWay) {
     Set<List<String>> places = new LinkedHashSet<>();
     underWay.single().stream()
         .filter(one -> one.call().changesRole())
@@ -224,7 +224,7 @@ public record OpenClaims(
     return probe.isDone() && (rc == OcfResult.OK || rc == OcfResult.PROMOTED);
   }
 
-  private static boolean isShown(UnderWay underWay, Claim claim, Node node) {
+  private static boolean isShown(LedgerView underWay, Claim claim, Node node) {
     return underWay.subjects().named(claim.resource()).stream()
         .filter(one -> one.status().running().contains(node))
         .anyMatch(
@@ -236,7 +236,7 @@ public record OpenClaims(
   }
 
   /** A probe would hide a failure or a migration, which the plan recovers from in its own way. */
-  private static boolean asksForProbe(UnderWay underWay, Open open, Element history) {
+  private static boolean asksForProbe(LedgerView underWay, Open open, Element history) {
     ClusterState present = underWay.present();
     return switch (Sighting.last(history).map(OperationRecord::task).orElse(Task.OTHER)) {
       case MIGRATE_TO, MIGRATE_FROM -> false;

@@ -18,7 +18,7 @@ public record PossiblyActive(ImmutableList<NodeName> nodes, ImmutableList<Intent
     return entries.getFirst().call();
   }
 
-  boolean mayBePromoted(UnderWay underWay) {
+  boolean mayBePromoted(LedgerView underWay) {
     return entries.stream()
             .anyMatch(one -> one.call().is(Task.PROMOTE) || one.call().is(Task.DEMOTE))
         && entries.stream()
@@ -26,7 +26,7 @@ public record PossiblyActive(ImmutableList<NodeName> nodes, ImmutableList<Intent
   }
 
   /** The nodes that are not down, and where no stop has a result or is sure to get one. */
-  public List<NodeName> openNodes(UnderWay underWay) {
+  public List<NodeName> openNodes(LedgerView underWay) {
     return nodes.stream()
         .filter(node -> !underWay.isDown(node) && !isCleared(underWay, node))
         .filter(node ->
@@ -39,7 +39,7 @@ public record PossiblyActive(ImmutableList<NodeName> nodes, ImmutableList<Intent
   }
 
   /** Whether the claim that each operation leaves has ended, as by a fencing of the node. */
-  private boolean isCleared(UnderWay underWay, NodeName node) {
+  private boolean isCleared(LedgerView underWay, NodeName node) {
     return underWay.hasClaims()
         && entries.stream().noneMatch(Intent::isOpen)
         && !underWay.isClaimed(call().resource(), node.value());

@@ -30,7 +30,7 @@ import java.util.function.UnaryOperator;
  * Writes into a copy of the status what the running operations will leave there if they succeed.
  */
 public final class Projection {
-  private final UnderWay underWay;
+  private final LedgerView underWay;
   private final Parameters parameters;
 
   /** By node and resource, the changes of a history in their order. */
@@ -48,14 +48,14 @@ public final class Projection {
     AS_ORDERED
   }
 
-  private Projection(UnderWay underWay, Parameters parameters) {
+  private Projection(LedgerView underWay, Parameters parameters) {
     this.parameters = parameters;
     this.underWay = underWay;
   }
 
   /** The CIB to plan for; empty if it is the present one. */
   public static Optional<Element> of(OpenClaims claims, Parameters parameters) {
-    UnderWay underWay = claims.underWay();
+    LedgerView underWay = claims.underWay();
     Projection projection = new Projection(underWay, parameters);
     underWay.single().forEach(projection::add);
     underWay.migrations().forEach(projection::add);
@@ -70,7 +70,7 @@ public final class Projection {
 
   /** The CIB of a cluster after these steps. */
   public static Element after(ClusterState cluster, List<Step> steps) {
-    Projection projection = new Projection(UnderWay.in(cluster), Parameters.AS_CONFIGURED);
+    Projection projection = new Projection(LedgerView.in(cluster), Parameters.AS_CONFIGURED);
     for (Step step : steps) {
       NodeName node = new NodeName(step.node.name());
       projection.change(
@@ -187,7 +187,7 @@ public final class Projection {
 
   /** A reload is recorded as the start or promotion that has led to the present role. */
   private boolean isPromoted(Intent.Call call) {
-    Subjects subjects = underWay.subjects();
+    LedgerNames subjects = underWay.subjects();
     return subjects
         .on(call.resource(), subjects.node(call.node()))
         .filter(one -> one.status().role() == Role.PROMOTED)

@@ -219,7 +219,7 @@ public final class ActionCauses {
     if (node.isSilent() && !plan.assignment().conditions().available(node)) {
       return Optional.of("the connection to " + node.name() + " has failed to start");
     }
-    String condition = Conditions.of(plan.cluster(), node);
+    String condition = NodeConditionText.of(plan.cluster(), node);
     if (!condition.isEmpty() && !plan.assignment().conditions().available(node)) {
       return Optional.of(node.name() + " " + condition);
     }

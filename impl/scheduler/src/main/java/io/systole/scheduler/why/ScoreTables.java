@@ -69,7 +69,7 @@ final class ScoreTables {
         node.name(),
         total,
         allowed,
-        Conditions.of(plan.cluster(), node),
+        NodeConditionText.of(plan.cluster(), node),
         plan.assignment().node(resource) == node && !plan.ordered().withdrawn(resource),
         ImmutableList.copyOf(parts));
   }

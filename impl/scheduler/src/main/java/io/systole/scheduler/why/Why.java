@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
-import io.systole.cib.secrets.Shown;
+import io.systole.cib.secrets.Redacted;
 import io.systole.cib.values.Score;
 import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
@@ -79,13 +79,13 @@ public final class Why {
     return new Explanation(
         ImmutableList.copyOf(answer),
         ImmutableList.copyOf(shown),
-        evidence.all().stream().map(one -> Shown.of(one).get()).collect(toImmutableList()));
+        evidence.all().stream().map(one -> Redacted.of(one).get()).collect(toImmutableList()));
   }
 
   // Nodes
 
   private void node(Node node) {
-    String condition = Conditions.of(plan.cluster(), node);
+    String condition = NodeConditionText.of(plan.cluster(), node);
     answer.add(
         condition.isEmpty()
             ? node.name() + " is online and can run resources."

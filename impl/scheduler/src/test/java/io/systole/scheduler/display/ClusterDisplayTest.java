@@ -47,7 +47,7 @@ final class ClusterDisplayTest {
   private ImmutableList<Element> fencing = ImmutableList.of();
 
   private String shown(CibBuilder cib) {
-    Bullets out = new Bullets();
+    TextOutline out = new TextOutline();
     display(cib).write(out);
     return out.toString();
   }
@@ -57,7 +57,7 @@ final class ClusterDisplayTest {
         ClusterState.readPresent(cib.build(), 90_000, Origin.SAVED),
         new ClusterDisplay.Request(
             Sets.immutableEnumSet(sections), Sets.immutableEnumSet(details), node, resource, ""),
-        new Source(false, "", Optional.of(fencing), ZoneOffset.UTC));
+        new StatusSource(false, "", Optional.of(fencing), ZoneOffset.UTC));
   }
 
   private void only(Section section) {

@@ -44,7 +44,7 @@ class PropagationTest {
     Preferences preferences = Preferences.of(cluster);
     Actions actions = Actions.of(cluster, preferences, Assignment.of(cluster, preferences));
     ActionGraph graph = new ActionGraph(actions, actions.orderings(), Optional.empty());
-    new Resolver(graph).resolve();
+    new OrderingResolver(graph).resolve();
     return graph;
   }
 

@@ -101,7 +101,7 @@ class SingleStepsTest {
     flags.cancel(probe);
 
     assertFalse(flags.clear(probe, Flags.OPTIONAL));
-    new Effects(plan.graph())
+    new RelationApplier(plan.graph())
         .apply(Relation.FIRST_IMPLIES_THEN, start, probe, flags.of(start), flags.of(probe));
 
     assertFalse(plan.needed("a_monitor_0 n"));
@@ -155,7 +155,7 @@ class SingleStepsTest {
     Flags flags = plan.graph().flags;
     flags.clear(first, Flags.RUNNABLE);
 
-    new Effects(plan.graph())
+    new RelationApplier(plan.graph())
         .apply(Relation.ASYMMETRIC, first, stop, flags.of(first), flags.of(stop));
 
     assertEquals(possible, plan.possible("g_stop_0"));

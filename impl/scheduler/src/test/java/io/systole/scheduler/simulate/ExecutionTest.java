@@ -113,11 +113,11 @@ class ExecutionTest {
         50,
         500,
         random -> {
-          Set<Executed> seen = new LinkedHashSet<>();
+          Set<ExecutedAction> seen = new LinkedHashSet<>();
           Map<String, Integer> running = new LinkedHashMap<>();
-          for (Executed each : execute(Generators.COLD.draw(random)).executed()) {
+          for (ExecutedAction each : execute(Generators.COLD.draw(random)).executed()) {
             assertEquals(true, seen.add(each), each.text());
-            if (each instanceof Executed.ResourceAction a && a.task().equals("start")) {
+            if (each instanceof ExecutedAction.ResourceAction a && a.task().equals("start")) {
               running.merge(a.resource() + " on " + a.node(), 1, Integer::sum);
             }
           }

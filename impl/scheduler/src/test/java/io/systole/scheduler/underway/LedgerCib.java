@@ -93,13 +93,13 @@ final class LedgerCib {
         .collect(joining(", "));
   }
 
-  UnderWay read() {
+  LedgerView read() {
     Element whole =
         StatusHistories.changed(cib.build(), "status", status -> ClaimSection.with(status, claims));
     for (UnaryOperator<Element> edit : edits) {
       whole = edit.apply(whole);
     }
-    return UnderWay.in(
+    return LedgerView.in(
         ClusterState.read(
             whole.with(ClusterState.FOR_LIVE_PLAN, "true"), PlayedCluster.NOW, Origin.LIVE));
   }

@@ -40,7 +40,7 @@ final class RecordedStatus {
   private static Element histories(Element all, ClusterState cluster) {
     Map<String, Element> byName = new LinkedHashMap<>();
     for (Element history : all.children()) {
-      String plain = Subjects.withoutNumber(history.id());
+      String plain = LedgerNames.withoutNumber(history.id());
       Resource instance = cluster.resource(plain + ":0");
       String name = instance != null && instance.anonymousInstance() ? plain : history.id();
       byName.merge(

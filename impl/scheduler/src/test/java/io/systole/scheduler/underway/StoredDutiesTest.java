@@ -21,11 +21,11 @@ import io.systole.cib.history.DutySection;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
-import io.systole.scheduler.preferences.Aim;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Families;
-import io.systole.scheduler.preferences.Outcome;
+import io.systole.scheduler.preferences.PlacementGoal;
 import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.preferences.RecoveryOutcome;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
@@ -211,7 +211,7 @@ class StoredDutiesTest {
     promotable("clone-max=1").ran("n1", "db", "start=0");
     owe("db promote n1; db demote n2");
     Duties duties = duties();
-    Outcome planned = Outcome.empty();
+    RecoveryOutcome planned = RecoveryOutcome.empty();
     planned.add(resource("app"), node("n1"), false);
     assertEquals(Set.of(), duties.servedBy(planned));
     planned.add(resource("db:0"), node("n1"), true);
@@ -311,7 +311,8 @@ class StoredDutiesTest {
     cib.resources(cloned("webs", primitive("web"))).ran("n1", "web", "start=0");
     cluster = read();
     Duties duties =
-        Preferences.towards(cluster, new Aim(Set.of("dbs", "g"), Outcome.empty())).duties();
+        Preferences.towards(cluster, new PlacementGoal(Set.of("dbs", "g"), RecoveryOutcome.empty()))
+            .duties();
     assertEquals(
         List.of(true, false, false),
         Stream.of("db:0", "log", "web:0").map(this::resource).map(duties::ends).toList());
@@ -441,7 +442,7 @@ class StoredDutiesTest {
               words.get(0),
               new NodeName(node.name()),
               Duty.Kind.valueOf(Ascii.toUpperCase(words.get(1))),
-              Duties.lastCall(new Subjects(cluster).on(words.get(0), node).orElseThrow(), node),
+              Duties.lastCall(new LedgerNames(cluster).on(words.get(0), node).orElseThrow(), node),
               "");
         })
         .toList();

@@ -9,7 +9,7 @@ import io.systole.admin.shell.Shell;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.node.disk.Checkpoints;
-import io.systole.node.disk.NewCib;
+import io.systole.node.disk.CibTemplate;
 import io.systole.node.secrets.Secrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,7 +52,8 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
   /** Whether the machine has stored a CIB. */
   public boolean hasState() throws AdminException {
     Path state = wanted.settings().state();
-    return machine.holds("ls " + machine.word(state.resolve("cib")) + " | grep -vx " + NewCib.FILE);
+    return machine.holds(
+        "ls " + machine.word(state.resolve("cib")) + " | grep -vx " + CibTemplate.FILE);
   }
 
   /** Whether the machine's Corosync knows it as this node of this cluster already. */

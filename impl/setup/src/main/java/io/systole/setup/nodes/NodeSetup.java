@@ -7,7 +7,7 @@ import io.systole.admin.shell.NodeShell;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.node.disk.Checkpoints;
-import io.systole.node.disk.NewCib;
+import io.systole.node.disk.CibTemplate;
 import io.systole.posix.PrivateFiles;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -57,7 +57,7 @@ public record NodeSetup(Setup setup, Path root, Optional<Path> key, boolean forc
       if (isNew()) {
         steps.add(
             new Procedure.Step(
-                "give a new cluster the defaults " + NewCib.defaultsInWords(), this::markNew));
+                "give a new cluster the defaults " + CibTemplate.defaultsInWords(), this::markNew));
       }
       if (example && root.equals(Path.of("/"))) {
         steps.add(
@@ -89,7 +89,7 @@ public record NodeSetup(Setup setup, Path root, Optional<Path> key, boolean forc
   private void markNew() throws AdminException {
     try {
       Files.createDirectories(below(DefaultConfiguration.STATE).getParent());
-      NewCib.request(cibFolder());
+      CibTemplate.request(cibFolder());
     } catch (IOException e) {
       throw unwritable(cibFolder(), e);
     }

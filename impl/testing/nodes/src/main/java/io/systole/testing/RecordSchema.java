@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Primitives;
 import io.systole.conformance.Types;
 import io.systole.kernel.OmittedIfEmpty;
-import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.CanonicalJson;
 import io.systole.protocol.transition.ActionStatuses;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Derives the JSON Schema of the text that {@link Canonical} writes for a record. */
+/** Derives the JSON Schema of the text that {@link CanonicalJson} writes for a record. */
 public final class RecordSchema {
 
   private final Map<String, Object> definitions = new TreeMap<>();
@@ -40,7 +40,7 @@ public final class RecordSchema {
   /** The member {@code $defs} for all types so far, with one definition per line. */
   public String definitions() {
     return definitions.entrySet().stream()
-        .map(one -> Canonical.json(one.getKey()) + ":" + Canonical.json(one.getValue()))
+        .map(one -> CanonicalJson.json(one.getKey()) + ":" + CanonicalJson.json(one.getValue()))
         .collect(Collectors.joining(",\n", "\"$defs\":{\n", "\n}"));
   }
 

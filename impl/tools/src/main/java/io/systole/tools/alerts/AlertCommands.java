@@ -6,7 +6,7 @@ import io.systole.admin.cib.Pairs;
 import io.systole.admin.edits.CreateAlert;
 import io.systole.admin.edits.DeleteObjects;
 import io.systole.admin.listing.AlertList;
-import io.systole.cib.secrets.Shown;
+import io.systole.cib.secrets.Redacted;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
@@ -67,7 +67,7 @@ public final class AlertCommands {
     @Override
     public AlertList ask(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
-      return AlertList.of(Shown.of(context.cib().query("")));
+      return AlertList.of(Redacted.of(context.cib().query("")));
     }
 
     @Override

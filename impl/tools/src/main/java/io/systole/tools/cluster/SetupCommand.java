@@ -7,7 +7,7 @@ import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.DefaultConfiguration;
-import io.systole.node.disk.NewCib;
+import io.systole.node.disk.CibTemplate;
 import io.systole.setup.nodes.NodeSetup;
 import io.systole.setup.nodes.Procedure;
 import io.systole.setup.nodes.Setup;
@@ -37,7 +37,7 @@ final class SetupCommand implements Command {
                 + " --force are given. Other files that are there are replaced with --force only,"
                 + " except for the example that Corosync's package brings. A new cluster begins with"
                 + " the defaults "
-                + NewCib.defaultsInWords()
+                + CibTemplate.defaultsInWords()
                 + "; a stored configuration is never changed.")
         .example("--name shop --nodes a=10.0.0.1,b=10.0.0.2 --self a", "writes the files of node a")
         .example(

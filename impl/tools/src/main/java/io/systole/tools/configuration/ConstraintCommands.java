@@ -6,7 +6,7 @@ import io.systole.admin.catalog.ClusterEdits;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.cib.CibVersion;
-import io.systole.cib.secrets.Shown;
+import io.systole.cib.secrets.Redacted;
 import io.systole.tools.command.ActionSyntax;
 import io.systole.tools.command.Arguments;
 import io.systole.tools.command.Command;
@@ -92,7 +92,7 @@ public final class ConstraintCommands {
     @Override
     public ConstraintList ask(Context context, CommandLine line) throws AdminException {
       Optional<String> subject = new Arguments(usage(), line).optionalLast(0);
-      return ConstraintList.of(Shown.of(context.cib().query("")), subject);
+      return ConstraintList.of(Redacted.of(context.cib().query("")), subject);
     }
 
     @Override

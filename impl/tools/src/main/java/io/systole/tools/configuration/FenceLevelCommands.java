@@ -8,7 +8,7 @@ import io.systole.admin.edits.AddFenceLevel;
 import io.systole.admin.edits.DeleteFenceLevels;
 import io.systole.admin.edits.LevelTarget;
 import io.systole.admin.listing.FenceLevelList;
-import io.systole.cib.secrets.Shown;
+import io.systole.cib.secrets.Redacted;
 import io.systole.tools.command.Arguments;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
@@ -91,7 +91,7 @@ public final class FenceLevelCommands {
     @Override
     public FenceLevelList ask(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
-      return FenceLevelList.of(Shown.of(context.cib().query("")));
+      return FenceLevelList.of(Redacted.of(context.cib().query("")));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.systole.tools.pacemaker;
 
 import io.systole.admin.AdminException;
-import io.systole.scheduler.display.Bullets;
+import io.systole.scheduler.display.TextOutline;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.OutputFormat;
@@ -39,7 +39,7 @@ public final class Answer {
   }
 
   /** Adds a part that has several lines, or none. */
-  public void add(Bullets text, List<Element> parts) {
+  public void add(TextOutline text, List<Element> parts) {
     if (xml) {
       elements.addAll(parts);
     } else {

@@ -2,11 +2,11 @@ package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.options.CibOption;
-import io.systole.cib.options.OptionFacts;
+import io.systole.cib.options.OptionDefinition;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.options.OptionType;
 import io.systole.node.Builds;
-import io.systole.scheduler.display.Bullets;
+import io.systole.scheduler.display.TextOutline;
 import io.systole.xml.Element;
 
 /** The options of one kind, described as the parameters of an agent. Front ends read that. */
@@ -27,10 +27,10 @@ public enum OptionListing {
 
   /** Answers {@code --list-options}. A program always receives the deprecated options, too. */
   public void add(Answer answer, boolean deprecated) {
-    Bullets text = new Bullets();
+    TextOutline text = new TextOutline();
     text.begin(title);
     for (CibOption option : scope.options()) {
-      OptionFacts facts = option.facts();
+      OptionDefinition facts = option.facts();
       if (deprecated || !facts.outworn()) {
         text.item(facts.word() + ": " + meaning(facts));
         text.indent();
@@ -57,7 +57,7 @@ public enum OptionListing {
         .plus(parameters.build());
   }
 
-  private static Element parameter(String name, OptionFacts facts) {
+  private static Element parameter(String name, OptionDefinition facts) {
     boolean select = facts.type() == OptionType.CHOICE;
     // Front ends know these types alone. A text may be anything.
     String type =
@@ -81,7 +81,7 @@ public enum OptionListing {
         .plus(content.build());
   }
 
-  private static String meaning(OptionFacts facts) {
+  private static String meaning(OptionDefinition facts) {
     return facts.meaning() + (facts.obeyed() ? "" : " It has no effect in Systole.");
   }
 

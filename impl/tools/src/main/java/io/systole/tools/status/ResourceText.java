@@ -10,8 +10,8 @@ import io.systole.admin.status.ResourceDefinition;
 import io.systole.admin.status.Watch;
 import io.systole.cib.options.References;
 import io.systole.cib.options.SetKind;
+import io.systole.cib.secrets.Redacted;
 import io.systole.cib.secrets.SecretRule;
-import io.systole.cib.secrets.Shown;
 import io.systole.tools.command.Terminal;
 import io.systole.xml.Element;
 import java.util.List;
@@ -45,7 +45,7 @@ final class ResourceText {
     section(
         "Constraints",
         ConstraintList.of(
-                Shown.of(
+                Redacted.of(
                     Element.of("cib")
                         .plus(
                             Element.of("configuration")

@@ -2,7 +2,7 @@ package io.systole.tools.trace;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.CanonicalJson;
 import io.systole.kernel.trace.Json;
 import io.systole.kernel.trace.StateChange;
 import io.systole.tools.command.Command;
@@ -64,7 +64,7 @@ public final class ReplayCommand implements Command {
         shown++;
         show(step, before, terminal, longest);
         if (line.hasOption("state") && !step.isFault()) {
-          terminal.line("  = " + cut(Canonical.json(step.state()), longest));
+          terminal.line("  = " + cut(CanonicalJson.json(step.state()), longest));
         }
       }
     }
@@ -76,7 +76,7 @@ public final class ReplayCommand implements Command {
   }
 
   private static void show(TraceStep step, Json before, Terminal terminal, int longest) {
-    String args = cut(Canonical.json(step.args()), longest);
+    String args = cut(CanonicalJson.json(step.args()), longest);
     if (step.isFault()) {
       terminal.line(
           terminal.faint(step.index()) + " " + terminal.bad("* " + step.action()) + " " + args);
@@ -98,7 +98,7 @@ public final class ReplayCommand implements Command {
       terminal.line("  ~ " + cut(change.toString(), longest));
     }
     for (Json effect : step.effects()) {
-      terminal.line("  > " + cut(Canonical.json(effect), longest));
+      terminal.line("  > " + cut(CanonicalJson.json(effect), longest));
     }
   }
 

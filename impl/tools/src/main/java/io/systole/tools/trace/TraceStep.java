@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.CanonicalJson;
 import io.systole.kernel.trace.Json;
 import io.systole.kernel.trace.JsonException;
 import java.util.List;
@@ -108,7 +108,7 @@ record TraceStep(
   }
 
   static String brief(Json json) {
-    return json instanceof Json.Text(String value) ? value : Canonical.json(json);
+    return json instanceof Json.Text(String value) ? value : CanonicalJson.json(json);
   }
 
   static Json.Members members(Json json) {

@@ -12,7 +12,7 @@ import com.google.common.collect.TreeMultiset;
 import io.systole.admin.cib.SavedCib;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.values.Score;
-import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.CanonicalJson;
 import io.systole.kernel.trace.Json;
 import io.systole.testing.cibs.Suites;
 import io.systole.tools.Invocation;
@@ -272,6 +272,6 @@ final class SameFactsTest {
   private static String text(Json object, String name) {
     return get(object, name) instanceof Json.Text text
         ? text.value()
-        : Canonical.json(get(object, name));
+        : CanonicalJson.json(get(object, name));
   }
 }

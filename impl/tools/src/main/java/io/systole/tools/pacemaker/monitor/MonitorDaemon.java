@@ -6,7 +6,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Image;
 import io.systole.cib.alerts.AlertEvent;
 import io.systole.cib.alerts.AlertEvents;
-import io.systole.scheduler.display.Source;
+import io.systole.scheduler.display.StatusSource;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Terminal;
@@ -121,7 +121,7 @@ final class MonitorDaemon {
         .map(Path::of);
   }
 
-  private void write(Path file, Element cib, Source source) throws IOException {
+  private void write(Path file, Element cib, StatusSource source) throws IOException {
     ByteArrayOutputStream page = new ByteArrayOutputStream();
     display.draw(
         new Terminal(

@@ -7,12 +7,12 @@ import io.systole.admin.access.CibAccess;
 import io.systole.admin.view.DisplayedPart;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
-import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.display.ClusterDisplay;
 import io.systole.scheduler.display.HtmlOutline;
 import io.systole.scheduler.display.Section;
 import io.systole.scheduler.display.SimpleStatus;
-import io.systole.scheduler.display.Source;
+import io.systole.scheduler.display.StatusSource;
+import io.systole.scheduler.display.TextOutline;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
 import io.systole.tools.command.Context;
@@ -34,9 +34,9 @@ record MonitorDisplay(
     Format format, ClusterDisplay.Request request, MonitorPage page, String words) {
 
   /** Collects the facts about a running cluster that are not in its CIB. */
-  Source ofCluster(Context context) throws AdminException {
+  StatusSource ofCluster(Context context) throws AdminException {
     boolean fencing = request.sections().stream().anyMatch(Section.FENCING::contains);
-    return new Source(
+    return new StatusSource(
         true,
         context.configuration().node().value(),
         fencing ? history(context) : Optional.of(ImmutableList.of()),
@@ -63,7 +63,7 @@ record MonitorDisplay(
   }
 
   /** Returns the status of the command, which only a warning for Nagios makes other than 0. */
-  ExitCode draw(Terminal terminal, Element cib, Source source) {
+  ExitCode draw(Terminal terminal, Element cib, StatusSource source) {
     Origin origin = source.live() ? Origin.LIVE : Origin.SAVED;
     ClusterState cluster =
         ClusterState.readPresent(
@@ -77,7 +77,7 @@ record MonitorDisplay(
         // Only the exit status shows whether there is a cluster.
       }
       case TEXT -> {
-        Bullets text = new Bullets();
+        TextOutline text = new TextOutline();
         display.write(text);
         terminal.out().print(text.toString());
       }

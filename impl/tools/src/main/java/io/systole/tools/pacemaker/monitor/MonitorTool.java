@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
-import io.systole.scheduler.display.Source;
+import io.systole.scheduler.display.StatusSource;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.pacemaker.PacemakerCommand;
@@ -93,7 +93,7 @@ public final class MonitorTool implements PacemakerCommand {
         || context.isOfFile()
         || !context.environment(CibAccess.PORT_VARIABLE).isEmpty()) {
       CibAccess named = file.isEmpty() ? context.cib() : CibAccess.ofFile(file);
-      Source source = Source.ofFile(ZoneId.systemDefault());
+      StatusSource source = StatusSource.ofFile(ZoneId.systemDefault());
       return display.draw(
           context.terminal(), MonitorDisplay.displayed(named, named.query("")), source);
     }
@@ -102,7 +102,7 @@ public final class MonitorTool implements PacemakerCommand {
       return StatusCommand.watch(
           context,
           cib -> {
-            Source source = display.ofCluster(context);
+            StatusSource source = display.ofCluster(context);
             Element shown = MonitorDisplay.displayed(access, cib);
             context.terminal().clear();
             display.draw(context.terminal(), shown, source);

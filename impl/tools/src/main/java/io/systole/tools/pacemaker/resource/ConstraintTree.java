@@ -8,7 +8,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.cib.CibFragments;
 import io.systole.cib.values.Score;
-import io.systole.scheduler.display.Bullets;
+import io.systole.scheduler.display.TextOutline;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.preferences.Contribution;
 import io.systole.scheduler.preferences.Preferences;
@@ -38,7 +38,7 @@ final class ConstraintTree {
   private final boolean recursive;
   private final Preferences preferences;
   private final ImmutableListMultimap<Resource, Contribution> locations;
-  private final Bullets text = new Bullets();
+  private final TextOutline text = new TextOutline();
   private final Element.Builder xml = Element.builder("constraints");
   private final Set<Resource> visited = new HashSet<>();
 

@@ -8,7 +8,7 @@ import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.values.Values;
-import io.systole.scheduler.display.Bullets;
+import io.systole.scheduler.display.TextOutline;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.HistoryChanges;
 import io.systole.scheduler.state.Node;
@@ -60,7 +60,7 @@ final class ParameterDigests {
             resource));
     names(history, "op-force-restart")
         .ifPresent(names -> kinds.put("nonreloadable", Maps.filterKeys(all, names::contains)));
-    Bullets text = new Bullets();
+    TextOutline text = new TextOutline();
     text.begin(lenientFormat("Digests for %s %s on %s", resource.id(), task, node.name()));
     Element.Builder digests =
         Element.builder("digests")

@@ -9,7 +9,7 @@ import io.systole.admin.actions.ManualConstraint;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.cib.rules.Dates;
 import io.systole.cib.rules.Moment;
-import io.systole.cib.values.Span;
+import io.systole.cib.values.IsoDuration;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -131,7 +131,7 @@ record ResourceMoves(ResourceRequest request) {
       return Optional.empty();
     }
     Moment end =
-        Span.read(lifetime)
+        IsoDuration.read(lifetime)
             .flatMap(Moment.ofEpochSecond(request.cluster().now(), 0)::plus)
             .orElseThrow(() ->
                 new AdminException(

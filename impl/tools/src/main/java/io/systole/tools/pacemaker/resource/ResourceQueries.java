@@ -7,9 +7,9 @@ import io.systole.admin.AdminException;
 import io.systole.cib.NodeState;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Task;
-import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.display.ResourceListing;
 import io.systole.scheduler.display.ResultWords;
+import io.systole.scheduler.display.TextOutline;
 import io.systole.scheduler.state.HistoryChanges;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
@@ -28,7 +28,7 @@ record ResourceQueries(ResourceRequest request) {
 
   void list() {
     ResourceListing display = new ResourceListing(request.cluster());
-    Bullets text = new Bullets();
+    TextOutline text = new TextOutline();
     display.writeAll(text);
     request.answer().add(text, display.xmlOfAll().stream().toList());
   }
@@ -51,7 +51,7 @@ record ResourceQueries(ResourceRequest request) {
     String xml =
         Xml.writeBare(raw ? written : request.cluster().references().withTemplate(written));
     ResourceListing display = new ResourceListing(request.cluster());
-    Bullets text = new Bullets();
+    TextOutline text = new TextOutline();
     display.write(resource, text);
     text.line("Resource XML:");
     text.line(xml);

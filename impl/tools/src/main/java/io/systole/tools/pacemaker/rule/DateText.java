@@ -1,7 +1,7 @@
 package io.systole.tools.pacemaker.rule;
 
 import io.systole.cib.rules.Moment;
-import io.systole.cib.values.Span;
+import io.systole.cib.values.IsoDuration;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.IsoFields;
@@ -83,7 +83,7 @@ public record DateText(Form form, boolean offset) {
   }
 
   /** A duration in words, its time of day in seconds and from a minute on also in larger units. */
-  public static String of(Span span) {
+  public static String of(IsoDuration span) {
     StringBuilder text = new StringBuilder();
     append(text, "%4d year%s ", span.years());
     append(text, "%2d month%s ", span.months());

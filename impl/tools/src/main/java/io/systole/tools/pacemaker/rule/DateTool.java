@@ -3,7 +3,7 @@ package io.systole.tools.pacemaker.rule;
 import io.systole.admin.AdminException;
 import io.systole.cib.rules.Interval;
 import io.systole.cib.rules.Moment;
-import io.systole.cib.values.Span;
+import io.systole.cib.values.IsoDuration;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.pacemaker.Answer;
@@ -66,9 +66,9 @@ public final class DateTool implements PacemakerCommand {
       answer.add((isNow ? "Current date/time: " : "Date: ") + shown, element("date", shown));
     }
     String duration = line.getOptionValue("duration");
-    Optional<Span> span = Optional.empty();
+    Optional<IsoDuration> span = Optional.empty();
     if (duration != null) {
-      span = Span.read(duration);
+      span = IsoDuration.read(duration);
       if (span.isEmpty()) {
         return invalid(answer, "duration", duration);
       }

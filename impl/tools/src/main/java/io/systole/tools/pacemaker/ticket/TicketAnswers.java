@@ -7,7 +7,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.attributes.Tickets;
 import io.systole.cib.rules.Moment;
 import io.systole.cib.values.Values;
-import io.systole.scheduler.display.Bullets;
+import io.systole.scheduler.display.TextOutline;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.pacemaker.Answer;
 import io.systole.tools.pacemaker.rule.DateText;
@@ -129,8 +129,8 @@ final class TicketAnswers {
     return answer.end(ExitCode.OK);
   }
 
-  private static Bullets titled(String title, List<Element> elements) {
-    Bullets text = new Bullets();
+  private static TextOutline titled(String title, List<Element> elements) {
+    TextOutline text = new TextOutline();
     text.line(title);
     text.blank();
     text.line(text(elements));

@@ -1,0 +1,37 @@
+package io.systole.cib.secrets;
+
+import com.google.common.collect.Maps;
+import io.systole.xml.Element;
+import java.util.Collections;
+import java.util.Map;
+
+/**
+ * Data in which each secret is replaced by {@link SecretNames#HIDDEN}. A secret is recognized by
+ * the name of its setting, and that name is lost once the value is in a sentence. So code that
+ * builds text from settings takes this type, and never sees a secret.
+ *
+ * @param <T> the type of the data
+ */
+public final class Redacted<T> {
+
+  private final T data;
+
+  private Redacted(T data) {
+    this.data = data;
+  }
+
+  /** Hides the secrets of a CIB, or of one of its elements. */
+  public static Redacted<Element> of(Element element) {
+    return new Redacted<>(SecretRule.STANDARD.element(element));
+  }
+
+  /** Hides the secrets of settings by name, such as parameters or node attributes. */
+  public static Redacted<Map<String, String>> of(Map<String, String> settings) {
+    return new Redacted<>(
+        Collections.unmodifiableMap(Maps.transformEntries(settings, SecretRule.STANDARD::value)));
+  }
+
+  public T get() {
+    return data;
+  }
+}

@@ -1,0 +1,239 @@
+package io.systole.coordination;
+
+import com.google.common.base.Joiner;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import io.systole.coordination.replica.Hellos;
+import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.Quorum;
+import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.StoreReplica;
+import io.systole.coordination.replica.TermPlan;
+import io.systole.coordination.replica.ViewRound;
+import io.systole.coordination.wire.ReplicaWire.Heartbeat;
+import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * A replica's conclusions from the current heartbeats: whether it calls a round, why it does not
+ * serve, and whether an administrator may accept its copy.
+ *
+ * @param own the heartbeat that this replica would send now
+ */
+record ReplicaAssessment(
+    StoreReplica machine, ReplicaState state, PeerTracker roster, Heartbeat own, Duration now) {
+  private static final String CONSENT =
+      "run 'systole store accept' on one node; writes that only another copy has are lost then";
+
+  /** The members of the round that this replica has to call now, if any. */
+  Optional<Set<NodeName>> membersToCall() {
+    Map<NodeName, Heartbeat> ready = roster.ready(own, now);
+    // A replica that has served does not wait for a newcomer. Others wait: they may be outdated.
+    boolean waits =
+        roster.awaited(now).stream().anyMatch(peer -> !state.inStep() || roster.isInLatest(peer));
+    return isQuorate()
+            && !waits
+            && ready.keySet().stream().findFirst().equals(Optional.of(machine.self()))
+            && (!roster.isSettled(ready) || isChangeDue(ready))
+            && mayLead(ready)
+        ? Optional.of(ready.keySet())
+        : Optional.empty();
+  }
+
+  /** Why the replica does not serve. */
+  Optional<StoreCondition.Reason> reason() {
+    if (state.view().isEmpty()) {
+      return Optional.of(StoreCondition.Reason.OUT);
+    }
+    if (!isQuorate()) {
+      return Optional.of(StoreCondition.Reason.NO_QUORUM);
+    }
+    boolean possible = mayLead(reachable()) || !roster.awaited(now).isEmpty() || isForming();
+    if (own.getServing() && (possible || silent().isEmpty())) {
+      return Optional.empty();
+    }
+    if (possible) {
+      return Optional.of(
+          own.getReady() ? StoreCondition.Reason.STARTING : StoreCondition.Reason.CATCHING_UP);
+    }
+    return Optional.of(
+        silent().isEmpty()
+            ? StoreCondition.Reason.NEEDS_CONSENT
+            : StoreCondition.Reason.NEEDS_PEER);
+  }
+
+  /** Explains a reason to the administrator, with the remedy. */
+  String text(StoreCondition.Reason reason) {
+    return switch (reason) {
+      case OUT -> "This replica has not joined the others yet.";
+      case STARTING -> "The replicas are forming a term.";
+      case CATCHING_UP -> "This replica fetches the changes that it has missed.";
+      case NO_QUORUM ->
+          "This node has no quorum. Start more nodes. If they cannot return, give this node quorum"
+              + " and run 'systole store accept'.";
+      case NEEDS_PEER ->
+          "The store's process on "
+              + names(silent())
+              + " does not answer. The store goes on when that process answers or has ended.";
+      case NEEDS_CONSENT -> awaitsFencing() ? fencing() : doubts();
+    };
+  }
+
+  /** Why the administrator cannot accept a possibly old copy now, although the store needs it. */
+  Optional<String> obstacleToConsent() {
+    Set<NodeName> unknown = new TreeSet<>(state.view().orElseThrow().nodes());
+    unknown.removeAll(reachable().keySet());
+    if (!unknown.isEmpty()) {
+      return Optional.of(
+          names(unknown)
+              + " is up, but its replica does not answer and may have a newer copy. Wait for it,"
+              + " finish its upgrade, or stop that node.");
+    }
+    return roster
+        .ahead(state.copy().position(), now)
+        .map(node -> "This replica is fetching the newer copy of " + node + ". Try again.");
+  }
+
+  boolean isDispensable() {
+    Set<NodeName> voters = PeerTracker.hellos(reachable()).voters();
+    Set<NodeName> others = roster.answering(now).keySet();
+    return state.round().filter(round -> round.members().size() > 1).isPresent()
+        && (Quorum.majority(voters).isMetBy(others) || (voters.size() == 2 && missing().isEmpty()));
+  }
+
+  /** The heartbeats of all replicas that answer, including this replica. */
+  Map<NodeName, Heartbeat> reachable() {
+    Map<NodeName, Heartbeat> beats = roster.answering(now);
+    beats.put(machine.self(), own);
+    return beats;
+  }
+
+  ImmutableList<StoreCondition.Replica> replicas() {
+    Position newest = PeerTracker.hellos(reachable()).newest();
+    return state.view().map(View::nodes).orElse(ImmutableSortedSet.of(machine.self())).stream()
+        .map(node -> replica(node, newest))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private StoreCondition.Replica replica(NodeName node, Position newest) {
+    PeerTracker.Peer peer = roster.peers().get(node);
+    if (peer == null && !node.equals(machine.self())) {
+      return new StoreCondition.Replica(node, StoreCondition.Standing.ABSENT, 0, 0, 0, 0, 0);
+    }
+    Heartbeat beat = peer == null ? own : peer.beat();
+    Position at = beat.getHello().getPosition();
+    // Within a term, a replica's confirmation of a write may be newer than its heartbeat.
+    Optional<Long> stored =
+        state.round().filter(ViewRound::isOpen).map(round -> round.stored().get(node));
+    long index = Math.max(at.getIndex(), stored.orElse(0L));
+    StoreCondition.Standing standing =
+        stored.isPresent() || (beat.getServing() && !own.getServing())
+            ? StoreCondition.Standing.IN
+            : StoreCondition.Standing.OUT;
+    return new StoreCondition.Replica(
+        node,
+        peer != null && peer.isSilent(now) ? StoreCondition.Standing.SILENT : standing,
+        stored.isPresent() ? state.copy().position().getTerm() : at.getTerm(),
+        index,
+        beat.getRevision(),
+        Math.max(0, newest.getIndex() - index),
+        beat.getBytes());
+  }
+
+  /** Whether no change of the voters is under way, and a new term would change the voters. */
+  private boolean isChangeDue(Map<NodeName, Heartbeat> ready) {
+    Position at = state.copy().position();
+    return at.getFormerCount() == 0
+        && ready.values().stream().allMatch(beat -> beat.getServing() && roster.knowsLatest(beat))
+        && !TermPlan.of(PeerTracker.hellos(ready)).appliedTo(at).equals(at);
+  }
+
+  /** The voters whose replicas do not answer, including former voters during a change. */
+  private Set<NodeName> missing() {
+    Hellos hellos = PeerTracker.hellos(reachable());
+    return Sets.difference(
+        Sets.union(hellos.voters(), Positions.nodes(hellos.newest().getFormerList())),
+        hellos.nodes());
+  }
+
+  private boolean awaitsFencing() {
+    ImmutableList<String> missing = Positions.names(missing());
+    return mayLead(
+        Maps.transformValues(
+            reachable(),
+            beat ->
+                beat.toBuilder().setHello(beat.getHello().toBuilder().addAllOut(missing)).build()));
+  }
+
+  private String fencing() {
+    return (PeerTracker.hellos(reachable()).voters().size() == 2
+            ? "The other node is lost, and the store goes on when it is fenced. If that fails,"
+                + " switch it off"
+            : "The store goes on when these members are fenced: "
+                + names(missing())
+                + ". If that fails, switch them off")
+        + " and run 'systole fence-confirm NODE'. Without fencing, "
+        + CONSENT
+        + ".";
+  }
+
+  private String doubts() {
+    Hellos hellos = PeerTracker.hellos(reachable());
+
+    if (hellos.areBlank()) {
+      return "No replica in reach has a copy, and a missing one may have. A new store begins when"
+          + " all "
+          + hellos.voters().size()
+          + " nodes run it. To begin with an empty store now, "
+          + CONSENT
+          + ".";
+    }
+    Set<NodeName> lost =
+        Maps.filterValues(hellos.byNode(), hello -> !Positions.isIntact(hello.getPosition()))
+            .keySet();
+    return "The newest copy in reach may be old."
+        + (lost.isEmpty()
+            ? ""
+            : " The journal of " + names(lost) + " is lost, damaged or outdated.")
+        + (missing().isEmpty()
+            ? " To go on, restore a snapshot, or "
+            : " A replica that is missing may have gone on. Start it, or finish the upgrade of its"
+                + " node. If it cannot return, ")
+        + CONSENT
+        + ".";
+  }
+
+  /** Whether a round is past its greeting phase, which the heartbeats may not show yet. */
+  private boolean isForming() {
+    return state
+        .round()
+        .filter(round -> round.phase() != ViewRound.Phase.GREETING)
+        .filter(round -> Collections.disjoint(round.members(), silent()))
+        .isPresent();
+  }
+
+  private boolean isQuorate() {
+    return state.view().filter(View::quorate).isPresent();
+  }
+
+  private static boolean mayLead(Map<NodeName, Heartbeat> beats) {
+    return PeerTracker.hellos(beats).mayLead();
+  }
+
+  private Set<NodeName> silent() {
+    return Maps.filterValues(roster.peers(), peer -> peer.isSilent(now)).keySet();
+  }
+
+  private static String names(Set<NodeName> nodes) {
+    return Joiner.on(", ").join(nodes);
+  }
+}

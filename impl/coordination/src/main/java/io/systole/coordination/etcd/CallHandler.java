@@ -1,0 +1,15 @@
+package io.systole.coordination.etcd;
+
+import com.google.protobuf.Message;
+import io.systole.coordination.store.StoreException;
+
+/** Handles the requests of one call. Only the server's thread may use it. */
+interface CallHandler {
+  void request(Message request) throws StoreException;
+
+  /** The client has sent the last request of a streaming call. */
+  default void lastRequest() {}
+
+  /** Releases the call's resources. It is also called after a regular end. */
+  default void cancel() {}
+}

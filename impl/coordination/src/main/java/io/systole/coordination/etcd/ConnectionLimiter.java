@@ -1,0 +1,167 @@
+package io.systole.coordination.etcd;
+
+import io.netty.channel.Channel;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps all connections within the {@link PortLimits}. A new connection is never refused, because a
+ * client that fills the port would then lock all others out. Instead, a connection of the heaviest
+ * user is closed. Only the port's thread may use this class.
+ */
+final class ConnectionLimiter {
+  /** How often {@link #sweep} is to be called. */
+  static final Duration SWEEP = Duration.ofMillis(500);
+
+  private static final Logger LOG = Logger.getLogger(ConnectionLimiter.class.getName());
+
+  /** The shorter timeout for connections that hold much memory while an answer waits for it. */
+  private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
+
+  private static final Duration LOG_PAUSE = Duration.ofMinutes(1);
+
+  private final PortLimits limits;
+  private final Set<Connection> open = new LinkedHashSet<>();
+  private final LinkedHashSet<Runnable> waiting = new LinkedHashSet<>();
+  private long bytes;
+  private long strangerBytes;
+  private long dropped;
+  private boolean waking;
+  private long loggedNanos = System.nanoTime() - LOG_PAUSE.toNanos();
+
+  /** The figures for the metrics. */
+  record Usage(int connections, long bytes, long dropped) {}
+
+  ConnectionLimiter(PortLimits limits) {
+    this.limits = limits;
+  }
+
+  Connection add(Channel channel) {
+    if (open.size() >= limits.connections()) {
+      long now = System.nanoTime();
+      List<Connection> strangers = strangers();
+      drop(
+          Collections.max(
+              strangers.size() >= limits.strangers() ? strangers : ofGreatestUser(_ -> 1),
+              Comparator.<Connection>comparingLong(one -> stalledSeconds(one, now))
+                  .thenComparing(one -> !one.hasCalls())
+                  .thenComparingLong(one -> one.idleNanos(now))),
+          "the port has " + limits.connections() + " connections");
+    }
+    Connection connection = new Connection(this, channel);
+    open.add(connection);
+    var _ = channel.closeFuture().addListener(_ -> connection.close());
+    return connection;
+  }
+
+  /** Closes the connections that have timed out, and resumes waiting answers. */
+  void sweep() {
+    long now = System.nanoTime();
+    for (Connection one : List.copyOf(open)) {
+      boolean inTheWay = !waiting.isEmpty() && one.held() > MessagePart.BYTES;
+      if (one.stalledNanos(now) > limits.patience().toNanos()
+          || (inTheWay && one.stalledNanos(now) > SHORT_PATIENCE.toNanos())) {
+        drop(one, "it does not log in, finish its request or read its answer");
+      }
+    }
+    wake();
+    // Always resume one answer: open calls alone may fill half the budget, and block it forever.
+    if (!waiting.isEmpty()) {
+      waiting.removeLast().run();
+    }
+  }
+
+  /**
+   * Whether a large answer may be encoded now. Otherwise the answer waits, so that a change for
+   * many watchers does not overrun the budget.
+   */
+  boolean hasRoom() {
+    return bytes < limits.bytes() / 2;
+  }
+
+  /** Runs {@code turn} when it may encode one large part. The newest waiter runs first. */
+  void queue(Runnable turn) {
+    waiting.add(turn);
+  }
+
+  void leaveQueue(Runnable turn) {
+    waiting.remove(turn);
+  }
+
+  /** Resumes waiting answers while the budget has room. */
+  void wake() {
+    if (!waking) {
+      waking = true;
+      while (!waiting.isEmpty() && hasRoom()) {
+        waiting.removeLast().run();
+      }
+      waking = false;
+    }
+  }
+
+  Usage usage() {
+    return new Usage(open.size(), bytes, dropped);
+  }
+
+  void charged(Connection connection, long more) {
+    count(connection, more);
+    while (more > 0 && strangerBytes > limits.strangerBytes()) {
+      drop(costliest(strangers()), "clients without a login have used up their budget");
+    }
+    while (more > 0 && bytes > limits.bytes()) {
+      drop(
+          costliest(ofGreatestUser(Connection::held)),
+          "unfinished requests and unread answers have used up the budget");
+    }
+  }
+
+  void closed(Connection connection) {
+    open.remove(connection);
+    count(connection, -connection.held());
+  }
+
+  private void count(Connection connection, long more) {
+    bytes += more;
+    strangerBytes += connection.user().isEmpty() ? more : 0;
+  }
+
+  private List<Connection> strangers() {
+    return open.stream().filter(one -> one.user().isEmpty()).toList();
+  }
+
+  private List<Connection> ofGreatestUser(ToLongFunction<Connection> measure) {
+    return Collections.max(
+        open.stream().collect(Collectors.groupingBy(Connection::user)).values(),
+        Comparator.comparingLong(own -> own.stream().mapToLong(measure).sum()));
+  }
+
+  /** Weighs held bytes by the stall time, because a healthy client holds its bytes only briefly. */
+  private static Connection costliest(List<Connection> candidates) {
+    long now = System.nanoTime();
+    return Collections.max(
+        candidates, Comparator.comparingLong(one -> one.held() * (1 + stalledSeconds(one, now))));
+  }
+
+  /** Whole seconds, so that a request which is just arriving does not count as stalled. */
+  private static long stalledSeconds(Connection connection, long now) {
+    return TimeUnit.NANOSECONDS.toSeconds(connection.stalledNanos(now));
+  }
+
+  private void drop(Connection connection, String reason) {
+    dropped++;
+    long now = System.nanoTime();
+    if (now - loggedNanos >= LOG_PAUSE.toNanos()) {
+      loggedNanos = now;
+      LOG.warning(connection + " is disconnected, since " + reason + " (" + dropped + " so far)");
+    }
+    connection.close();
+  }
+}

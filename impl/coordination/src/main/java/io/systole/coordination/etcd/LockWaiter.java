@@ -1,0 +1,172 @@
+package io.systole.coordination.etcd;
+
+import com.google.protobuf.ByteString;
+import io.systole.coordination.StoreCalls;
+import io.systole.coordination.store.KeyRange;
+import io.systole.coordination.store.RangeQuery;
+import io.systole.coordination.store.Store;
+import io.systole.coordination.store.StoreError;
+import io.systole.coordination.store.StoreException;
+import io.systole.coordination.wire.EtcdWire.CampaignResponse;
+import io.systole.coordination.wire.EtcdWire.Compare;
+import io.systole.coordination.wire.EtcdWire.DeleteRequest;
+import io.systole.coordination.wire.EtcdWire.GrantRequest;
+import io.systole.coordination.wire.EtcdWire.KeyValue;
+import io.systole.coordination.wire.EtcdWire.LeaderKey;
+import io.systole.coordination.wire.EtcdWire.LeaseResponse;
+import io.systole.coordination.wire.EtcdWire.PutRequest;
+import io.systole.coordination.wire.EtcdWire.QueueRequest;
+import io.systole.coordination.wire.EtcdWire.RangeRequest;
+import io.systole.coordination.wire.EtcdWire.RequestOp;
+import io.systole.coordination.wire.EtcdWire.TxnRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One client's wait for a lock or for the lead in an election. The queue consists of the keys below
+ * {@code NAME/} in the order of their creation, as for {@code etcdctl lock} and {@code systole
+ * lock}. Only the server's thread may use this class.
+ */
+final class LockWaiter {
+  private static final CallStatus EXPIRED = new CallStatus(2, "mutex: session is expired");
+
+  /** The lifetime of the lease that is granted to a client that names no lease. */
+  private static final long LEASE_SECONDS = 60;
+
+  private final StoreCalls calls;
+  private final WatchHub hub;
+  private final ByteString name;
+  private final CompletableFuture<CampaignResponse> turn = new CompletableFuture<>();
+  private final List<WatchHub.Watcher> watchers = new ArrayList<>();
+  private LeaderKey own = LeaderKey.getDefaultInstance();
+  private long writtenAt;
+
+  /** Whether cancelling may delete the key. Not if it may be a lock held from an earlier call. */
+  private boolean removable;
+
+  private LockWaiter(StoreCalls calls, WatchHub hub, ByteString name) {
+    this.calls = calls;
+    this.hub = hub;
+    this.name = name;
+  }
+
+  /** Joins the queue, and completes when the client is first. Cancelling leaves the queue. */
+  static CompletableFuture<CampaignResponse> join(
+      StoreCalls calls, WatchHub hub, QueueRequest request) throws StoreException {
+    StoreError.DENIED.when(!queue(request.getName()).isBelow(calls.prefix()));
+    LockWaiter place = new LockWaiter(calls, hub, request.getName());
+    CompletableFuture<Long> lease =
+        request.getLease() != 0
+            ? CompletableFuture.completedFuture(request.getLease())
+            : calls
+                .grant(GrantRequest.newBuilder().setTTL(LEASE_SECONDS).build())
+                .thenApply(LeaseResponse::getID);
+    var _ =
+        lease
+            .thenCompose(id -> Worker.unchecked(() -> place.enter(id, request.getValue())))
+            .exceptionally(place.turn::completeExceptionally);
+    return place.turn;
+  }
+
+  static KeyRange queue(ByteString name) {
+    return KeyRange.prefix(name.concat(ByteString.copyFromUtf8("/")));
+  }
+
+  /** The request for the first key of a queue. */
+  static RangeRequest.Builder first(ByteString name) {
+    return RangeRequest.newBuilder()
+        .setKey(queue(name).from())
+        .setRangeEnd(queue(name).end())
+        .setSortTarget(RangeRequest.Target.CREATE)
+        .setLimit(1);
+  }
+
+  static Optional<KeyValue> find(Store store, RangeRequest.Builder request) {
+    return Worker.unchecked(() -> RangeQuery.run(store, request.build())).getKvsList().stream()
+        .findFirst();
+  }
+
+  /** Writes the client's key. A repeated call with the same lease keeps its place in the queue. */
+  private CompletableFuture<Boolean> enter(long lease, ByteString value) throws StoreException {
+    ByteString key = queue(name).from().concat(ByteString.copyFromUtf8(Long.toHexString(lease)));
+    return calls
+        .put(
+            PutRequest.newBuilder()
+                .setKey(key)
+                .setValue(value)
+                .setLease(lease)
+                .setPrevKv(true)
+                .build())
+        .thenApply(done -> {
+          writtenAt = done.getHeader().getRevision();
+          removable = !done.hasPrevKv();
+          long created = removable ? writtenAt : done.getPrevKv().getCreateRevision();
+          own =
+              LeaderKey.newBuilder()
+                  .setName(name)
+                  .setKey(key)
+                  .setRev(created)
+                  .setLease(lease)
+                  .build();
+          var _ = turn.whenComplete((_, _) -> leave());
+          Store _ = hub.advance();
+          look();
+          return true;
+        });
+  }
+
+  /** Checks whether the client is first. If not, it watches its own key and the preceding key. */
+  private void look() {
+    if (turn.isDone()) {
+      return;
+    }
+    Store store = calls.server().committed();
+    Optional<KeyValue> before =
+        find(
+            store,
+            first(name)
+                .setSortOrder(RangeRequest.Order.DESCEND)
+                .setMaxCreateRevision(own.getRev() - 1));
+    if (find(store, RangeRequest.newBuilder().setKey(own.getKey()))
+        .filter(pair -> pair.getCreateRevision() == own.getRev())
+        .isEmpty()) {
+      turn.completeExceptionally(EXPIRED.failure());
+    } else if (before.isEmpty()) {
+      turn.complete(
+          CampaignResponse.newBuilder().setHeader(calls.header(store)).setLeader(own).build());
+    } else {
+      removable = true;
+      stopWatching();
+      watchers.add(WatchHub.Watcher.of(KeyRange.of(own.getKey()), this::look));
+      watchers.add(WatchHub.Watcher.of(KeyRange.of(before.get().getKey()), this::look));
+      watchers.forEach(hub::add);
+    }
+  }
+
+  /** Deletes the key of a cancelled wait, unless a later call with the same lease rewrote it. */
+  private void leave() {
+    stopWatching();
+    if (turn.isCancelled() && removable) {
+      TxnRequest removal =
+          TxnRequest.newBuilder()
+              .addCompare(
+                  Compare.newBuilder()
+                      .setKey(own.getKey())
+                      .setTarget(Compare.Target.MOD)
+                      .setModRevision(writtenAt))
+              .addSuccess(
+                  RequestOp.newBuilder()
+                      .setRequestDeleteRange(DeleteRequest.newBuilder().setKey(own.getKey())))
+              .build();
+      // If the removal fails, the key ends with its lease.
+      var _ = Worker.unchecked(() -> calls.txn(removal));
+    }
+  }
+
+  private void stopWatching() {
+    watchers.forEach(hub::remove);
+    watchers.clear();
+  }
+}

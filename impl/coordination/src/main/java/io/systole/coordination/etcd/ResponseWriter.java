@@ -1,0 +1,204 @@
+package io.systole.coordination.etcd;
+
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
+import com.google.protobuf.Message;
+import io.netty.channel.ChannelFuture;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/**
+ * Writes the answers of one call as fast as the client reads, and charges unread answers to the
+ * connection's memory budget. Only the port's thread may use it, except through {@link Responses}.
+ */
+final class ResponseWriter implements Responses {
+  private static final int WINDOW_BYTES = 4 * MessagePart.BYTES;
+
+  /** The charge for a list element that is not encoded yet. Its data is shared with the store. */
+  private static final int ELEMENT_BYTES = 64;
+
+  private static final int MAX_LIST_CHARGE = 16 << 20;
+
+  private final Connection connection;
+  private final Executor thread;
+  private final Encoding encoding;
+  private final Deque<Queued> queue = new ArrayDeque<>();
+  private final AtomicLong unread = new AtomicLong();
+  private final Runnable turn = this::takeTurn;
+  private Optional<CallStatus> status = Optional.empty();
+  private Optional<Runnable> onRoom = Optional.empty();
+  private long charged;
+  private long unwritten;
+  private boolean hasTurn;
+  private boolean writing;
+  private boolean closed;
+
+  /** The wire protocol of a call: gRPC or JSON. */
+  interface Encoding {
+    byte[] encode(MessagePart part);
+
+    ChannelFuture write(byte[] bytes, MessagePart part);
+
+    void end(CallStatus status);
+  }
+
+  private record Queued(PeekingIterator<MessagePart> parts, long charge) {}
+
+  ResponseWriter(Connection connection, Executor thread, Encoding encoding) {
+    this.connection = connection;
+    this.thread = thread;
+    this.encoding = encoding;
+    connection.callBegins();
+  }
+
+  @Override
+  public void send(Message response) {
+    int size = response.getSerializedSize();
+    unread.addAndGet(size);
+    later(() -> {
+      if (status.isEmpty()) {
+        long list =
+            Math.min(MAX_LIST_CHARGE, (long) ELEMENT_BYTES * MessagePart.elements(response));
+        long charge = ELEMENT_BYTES + (list > 0 ? list : size);
+        queue.add(new Queued(Iterators.peekingIterator(MessagePart.split(response)), charge));
+        hold(charge);
+        write();
+      }
+    });
+  }
+
+  @Override
+  public void end(CallStatus given) {
+    later(() -> {
+      status = status.or(() -> Optional.of(given));
+      write();
+    });
+  }
+
+  @Override
+  public boolean hasRoom() {
+    return unread.get() < WINDOW_BYTES;
+  }
+
+  @Override
+  public void whenRoom(Runnable action) {
+    later(() -> {
+      onRoom = Optional.of(action);
+      reportRoom();
+    });
+  }
+
+  @Override
+  public void charge(long bytes) {
+    later(() -> hold(bytes));
+  }
+
+  /** Like {@link #charge}, but takes effect at once. */
+  void hold(long bytes) {
+    if (!closed) {
+      charged += bytes;
+      connection.charge(bytes);
+    }
+  }
+
+  /** Ends the call. Bytes that are still being written stay charged until they are sent. */
+  void close() {
+    if (!closed) {
+      hold(-charged);
+      closed = true;
+      queue.clear();
+      connection.all().leaveQueue(turn);
+      connection.callEnds();
+    }
+  }
+
+  private void later(Runnable action) {
+    try {
+      thread.execute(() -> {
+        if (!closed) {
+          action.run();
+        }
+      });
+    } catch (RejectedExecutionException e) {
+      Logger.getLogger(ResponseWriter.class.getName()).log(Level.FINE, "the port is closed", e);
+    }
+  }
+
+  private void takeTurn() {
+    hasTurn = true;
+    write();
+  }
+
+  private void write() {
+    if (writing) {
+      return;
+    }
+    writing = true;
+    while (!queue.isEmpty() && unwritten < MessagePart.BYTES && mayEncode()) {
+      Queued first = queue.getFirst();
+      MessagePart part = first.parts().next();
+      if (part.last()) {
+        queue.removeFirst();
+        hold(-first.charge());
+      }
+      write(part);
+    }
+    writing = false;
+    if (!closed && queue.isEmpty() && status.isPresent()) {
+      encoding.end(status.get());
+      close();
+    }
+  }
+
+  private boolean mayEncode() {
+    if (queue.getFirst().parts().peek().content().getSerializedSize() <= 2 * MessagePart.BYTES) {
+      return true;
+    }
+    boolean may = hasTurn || connection.all().hasRoom();
+    hasTurn = false;
+    if (!may) {
+      connection.all().queue(turn);
+    }
+    return may;
+  }
+
+  private void write(MessagePart part) {
+    byte[] bytes = encoding.encode(part);
+    int length = bytes.length;
+    int done = part.last() ? part.whole().getSerializedSize() : 0;
+    unwritten += length;
+    connection.await(this);
+    connection.charge(length);
+    var _ =
+        encoding.write(bytes, part).addListener(write -> written(length, done, write.isSuccess()));
+  }
+
+  private void written(int length, int done, boolean success) {
+    unwritten -= length;
+    unread.addAndGet(-done);
+    connection.charge(-length);
+    connection.stopWaiting(this);
+    if (unwritten > 0) {
+      connection.await(this);
+    }
+    if (success) {
+      write();
+      reportRoom();
+    }
+    connection.all().wake();
+  }
+
+  private void reportRoom() {
+    if (hasRoom()) {
+      Optional<Runnable> action = onRoom;
+      onRoom = Optional.empty();
+      action.ifPresent(Runnable::run);
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.systole.coordination.replica;
+
+import io.systole.coordination.store.Applied;
+import io.systole.coordination.store.Store;
+import io.systole.coordination.wire.ReplicaWire.Checkpoint;
+import io.systole.coordination.wire.ReplicaWire.JournalRecord;
+import io.systole.coordination.wire.ReplicaWire.Jump;
+import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
+import io.systole.coordination.wire.StoreWire.StoreCommand;
+import java.util.function.BiConsumer;
+
+/** The persistent state of a replica. */
+public record StoreCopy(Position position, Store store) {
+  public static final StoreCopy EMPTY = new StoreCopy(Position.getDefaultInstance(), Store.EMPTY);
+
+  /** The copy after a record of the journal. Each command's result goes to {@code results}. */
+  public StoreCopy after(JournalRecord record, BiConsumer<StoreCommand, Applied> results) {
+    if (record.hasCheckpoint()) {
+      Checkpoint checkpoint = record.getCheckpoint();
+      Store base = checkpoint.hasImage() ? Store.of(checkpoint.getImage()) : store;
+      Jump jump = checkpoint.getJump();
+      return new StoreCopy(
+          checkpoint.getPosition(),
+          checkpoint.hasJump() ? base.jumped(jump.getKnown(), jump.getEpochMillis()) : base);
+    }
+    Store next = store;
+    for (StoreCommand command : record.getEntry().getCommandsList()) {
+      Applied applied = Applied.of(next, command, record.getEntry());
+      results.accept(command, applied);
+      next = applied.store();
+    }
+    // An entry proves that all members have the term. Spec: StoreNode!Accept.
+    return new StoreCopy(
+        position.toBuilder().setIndex(record.getEntry().getIndex()).clearFormer().build(), next);
+  }
+
+  /** This copy, marked as possibly older than one the replica had. Spec: {@code Store!PutBack}. */
+  public StoreCopy inDoubt() {
+    return new StoreCopy(position.toBuilder().setDoubtful(true).build(), store);
+  }
+
+  /** The effect that saves only the position, and sends no message. */
+  public StoreEffect.Save savePosition() {
+    return save(Checkpoint.newBuilder(), ReplicaMessage.getDefaultInstance());
+  }
+
+  StoreEffect.Save saveWhole() {
+    return new StoreEffect.Save(
+        JournalRecord.getDefaultInstance(), this, ReplicaMessage.getDefaultInstance());
+  }
+
+  StoreEffect.Save save(Checkpoint.Builder checkpoint, ReplicaMessage afterwards) {
+    return new StoreEffect.Save(
+        JournalRecord.newBuilder().setCheckpoint(checkpoint.setPosition(position)).build(),
+        this,
+        afterwards);
+  }
+}

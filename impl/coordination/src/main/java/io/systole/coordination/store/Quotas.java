@@ -1,0 +1,135 @@
+package io.systole.coordination.store;
+
+import com.google.protobuf.ByteString;
+import io.systole.coordination.wire.EtcdWire.KeyValue;
+import io.systole.coordination.wire.StoreWire.Application;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.pcollections.TreePMap;
+
+/**
+ * The space that each application uses, and the quota rules.
+ *
+ * <p>An application with its own limit has exactly that space. All other applications share the
+ * rest. When the shared space is used up, an application that holds little can still grow into a
+ * reserve of a quarter of the store's limit. Half of the reserve is guaranteed to the configured
+ * applications. The local socket has a last reserve, for locks.
+ *
+ * @param used the bytes of keys, by application
+ * @param leases the number of leases, by user
+ * @param bytes the size of all keys and leases
+ */
+public record Quotas(
+    Applications applications,
+    TreePMap<ByteString, Long> used,
+    TreePMap<String, Long> leases,
+    long bytes) {
+  static final Quotas EMPTY =
+      new Quotas(Applications.NONE, TreePMap.empty(KeyRange.ORDER), TreePMap.empty(), 0);
+
+  /** The bytes added to the size of each key and lease. */
+  private static final int OVERHEAD = 128;
+
+  /** The number of leases that each user can have even in a full store. */
+  private static final int PROMISED_LEASES = 256;
+
+  private static final long SOCKET_RESERVE_BYTES = 1 << 20;
+
+  /** The limit for keys and leases, without the reserves. 0 until a command has set it. */
+  public long maxBytes() {
+    return applications.limits().getMaxBytes();
+  }
+
+  /** The history's limit: the space that keys leave free, plus half of the store's limit. */
+  public long maxHistoryBytes() {
+    return Math.max(maxBytes() / 4, maxBytes() + maxBytes() / 2 - bytes);
+  }
+
+  /** Whether the applications without their own limit have used up the shared space. */
+  public boolean isFull() {
+    return applications.areConfigured() && excess() >= 0;
+  }
+
+  /** The most that a store with this limit can hold. */
+  public static long withReserves(long maxBytes) {
+    return maxBytes + maxBytes / 4 + SOCKET_RESERVE_BYTES;
+  }
+
+  static long size(KeyValue pair) {
+    return (long) OVERHEAD + pair.getKey().size() + pair.getValue().size();
+  }
+
+  /** Whether an application's size, after it has grown, is within its quota. */
+  boolean admits(ByteString application, boolean socket) {
+    long size = usedBy(application);
+    Optional<Application> configured = applications.named(application);
+    if (configured.isEmpty()) {
+      return admitsUnnamed(size, socket);
+    }
+    long own = configured.get().getMaxBytes();
+    return own > 0 ? size <= own : size <= promise() || excess() <= 0;
+  }
+
+  /** Whether a user's number of leases, after a grant, is within the quota. */
+  boolean admitsLeases(String user, boolean socket) {
+    long count = leases.getOrDefault(user, 0L);
+    // Without accounts, socket and port clients are one user, so the socket ignores the count.
+    return count <= PROMISED_LEASES || admitsUnnamed(socket ? 0 : OVERHEAD * count, socket);
+  }
+
+  public long usedBy(ByteString application) {
+    return used.getOrDefault(application, 0L);
+  }
+
+  Quotas plus(ByteString key, long more) {
+    return more == 0
+        ? this
+        : new Quotas(applications, add(used, applications.of(key), more), leases, bytes + more);
+  }
+
+  Quotas plusLeases(String user, long more) {
+    return new Quotas(applications, used, add(leases, user, more), bytes + more * OVERHEAD);
+  }
+
+  Quotas with(Applications next) {
+    return new Quotas(next, used, leases, bytes);
+  }
+
+  Quotas recounted(Applications next, Iterable<KeyValue> keys) {
+    Map<ByteString, Long> sums = new TreeMap<>(KeyRange.ORDER);
+    keys.forEach(pair -> sums.merge(next.of(pair.getKey()), size(pair), Long::sum));
+    return new Quotas(next, TreePMap.from(KeyRange.ORDER, sums), leases, bytes);
+  }
+
+  private boolean admitsUnnamed(long size, boolean socket) {
+    long excess = excess();
+    if (excess <= 0) {
+      return true;
+    }
+    for (Application one : applications.limits().getApplicationsList()) {
+      excess -= one.getMaxBytes() > 0 ? 0 : Math.min(promise(), usedBy(one.getPrefix()));
+    }
+    return size <= maxBytes() / 16
+        && excess <= maxBytes() / 8 + (socket ? SOCKET_RESERVE_BYTES : 0);
+  }
+
+  /** The bytes that a configured application can always have. */
+  private long promise() {
+    return maxBytes() / 8 / Math.max(2, applications.limits().getApplicationsCount());
+  }
+
+  /** By how many bytes the shared space is exceeded; negative while space is free. */
+  private long excess() {
+    long taken = bytes;
+    for (Application one : applications.limits().getApplicationsList()) {
+      taken += Math.max(0, one.getMaxBytes() - usedBy(one.getPrefix()));
+    }
+    return taken - maxBytes();
+  }
+
+  private static <K> TreePMap<K, Long> add(TreePMap<K, Long> sums, K key, long more) {
+    long sum = sums.getOrDefault(key, 0L) + more;
+    return sum == 0 ? sums.minus(key) : sums.plus(key, sum);
+  }
+}

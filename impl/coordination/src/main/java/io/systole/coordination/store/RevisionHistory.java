@@ -1,0 +1,124 @@
+package io.systole.coordination.store;
+
+import com.google.protobuf.ByteString;
+import io.systole.coordination.wire.EtcdWire.KeyEvent;
+import io.systole.coordination.wire.EtcdWire.KeyValue;
+import io.systole.coordination.wire.StoreWire.Revision;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
+/**
+ * The store's history: the latest changes, for watches and for reads of the past. Events before
+ * {@link Store#compacted} may be missing, or may still wait for their removal.
+ *
+ * @param byKey the events of each key, the oldest first
+ * @param encodedBytes the encoded size of all kept revisions
+ */
+public record RevisionHistory(
+    TreePMap<Long, Revision> kept,
+    TreePMap<ByteString, TreePSet<KeyEvent>> byKey,
+    HistoryShares shares,
+    HistoryStarts starts,
+    long encodedBytes) {
+  static final TreePSet<KeyEvent> NO_EVENTS = TreePSet.empty(RevisionHistory::compareAge);
+
+  static final RevisionHistory NONE =
+      new RevisionHistory(
+          TreePMap.empty(),
+          TreePMap.empty(KeyRange.ORDER),
+          HistoryShares.NONE,
+          HistoryStarts.at(0),
+          0);
+
+  /** The oldest revision at which all keys can be read. See {@link Store#compacted} for a range. */
+  public long compacted() {
+    return starts.latest();
+  }
+
+  /** The memory that the history needs beside the present keys. */
+  public long bytes() {
+    return shares.bytes();
+  }
+
+  /** A search key that sorts after the events up to a revision, and before all later events. */
+  static KeyEvent endOf(long revision) {
+    return KeyEvent.newBuilder().setKv(KeyValue.newBuilder().setModRevision(revision + 1)).build();
+  }
+
+  TreePSet<KeyEvent> of(ByteString key) {
+    return byKey.getOrDefault(key, NO_EVENTS);
+  }
+
+  RevisionHistory with(HistoryStarts next) {
+    return new RevisionHistory(kept, byKey, shares, next, encodedBytes);
+  }
+
+  RevisionHistory plus(Revision next, Applications applications) {
+    RevisionHistory more = this;
+    for (KeyEvent event : next.getEventsList()) {
+      more = more.indexing(event, applications);
+    }
+    return more.listing(next);
+  }
+
+  /** Adds an event to the indexes only. {@link #listing} adds its revision afterwards. */
+  RevisionHistory indexing(KeyEvent event, Applications applications) {
+    ByteString key = event.getKv().getKey();
+    return new RevisionHistory(
+        kept,
+        byKey.plus(key, of(key).plus(event)),
+        shares.plus(applications.of(key), event),
+        starts,
+        encodedBytes);
+  }
+
+  RevisionHistory listing(Revision next) {
+    return new RevisionHistory(
+        kept.plus(next.getNumber(), next),
+        byKey,
+        shares,
+        starts,
+        encodedBytes + next.getSerializedSize());
+  }
+
+  /** Removes the events of the chosen applications from one revision. */
+  RevisionHistory minus(long number, Predicate<ByteString> chosen, Applications applications) {
+    Revision old = Objects.requireNonNull(kept.get(number));
+    Revision.Builder rest = Revision.newBuilder().setNumber(number);
+    TreePMap<ByteString, TreePSet<KeyEvent>> keys = byKey;
+    HistoryShares less = shares;
+    for (KeyEvent event : old.getEventsList()) {
+      ByteString key = event.getKv().getKey();
+      ByteString application = applications.of(key);
+      if (chosen.test(application)) {
+        TreePSet<KeyEvent> others = of(key).minus(event);
+        keys = others.isEmpty() ? keys.minus(key) : keys.plus(key, others);
+        less = less.minus(application, event);
+      } else {
+        rest.addEvents(event);
+      }
+    }
+    RevisionHistory without =
+        new RevisionHistory(
+            kept.minus(number), keys, less, starts, encodedBytes - old.getSerializedSize());
+    return rest.getEventsCount() == 0 ? without : without.listing(rest.build());
+  }
+
+  /** Regroups the history by new applications. It begins where all old histories are complete. */
+  RevisionHistory regrouped(Applications applications) {
+    RevisionHistory all = NONE.with(HistoryStarts.at(compacted()));
+    for (Revision one : kept.tailMap(compacted()).values()) {
+      all = all.plus(one, applications);
+    }
+    return all;
+  }
+
+  private static int compareAge(KeyEvent one, KeyEvent other) {
+    int order = Long.compare(one.getKv().getModRevision(), other.getKv().getModRevision());
+    return order != 0
+        ? order
+        : KeyRange.ORDER.compare(one.getKv().getKey(), other.getKv().getKey());
+  }
+}

@@ -1,0 +1,129 @@
+package io.systole.daemons.cib;
+
+import io.systole.cib.Cib;
+import io.systole.cib.acl.CibUser;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.IpcRequest;
+import io.systole.node.access.CibQuestions;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.logging.Level;
+
+/**
+ * Keeps the answer to one costly question current, so that no command waits for it. The work begins
+ * with the first question, runs beside the event loop, and takes at most a tenth of the time.
+ *
+ * <p>For the loop of the CIB manager alone.
+ */
+final class CachedAnswer {
+  /** The CIB has to be unchanged for this time, so a recovery is not slowed down. */
+  private static final Duration CALM = Duration.ofSeconds(5);
+
+  /** The age at which a request renews the answer, because rules depend on the time. */
+  private static final Duration FRESH = Duration.ofMinutes(1);
+
+  /** The answer is no longer kept current if no request has come for this long. */
+  private static final Duration INTEREST = Duration.ofDays(7);
+
+  private static final int PAUSE_PER_WORK = 9;
+
+  private final RoleContext context;
+  private final Supplier<Cib> present;
+  private Optional<Asked> asked = Optional.empty();
+  private Optional<Kept> kept = Optional.empty();
+  private Optional<EventLoop.Timer> next = Optional.empty();
+  private Cib seen = Cib.empty();
+  private Duration notBefore = Duration.ZERO;
+  private boolean working;
+
+  private record Asked(Element question, CibUser user, Duration at) {}
+
+  private record Kept(Element question, Cib cib, Element answer, Duration at) {}
+
+  CachedAnswer(RoleContext context, Supplier<Cib> present) {
+    this.context = context;
+    this.present = present;
+  }
+
+  /** Answers at once. Without an answer for the present CIB, the reply is an empty element. */
+  void requested(IpcRequest request, Element question, CibUser user) {
+    asked = Optional.of(new Asked(question, user, now()));
+    Optional<Kept> valid =
+        kept.filter(one -> one.question().equals(question) && one.cib().equals(present.get()));
+    request.reply(valid.map(Kept::answer).orElse(Element.of(CibQuestions.ANSWER)));
+    if (next.isEmpty()
+        && !working
+        && valid.filter(one -> now().minus(one.at()).compareTo(FRESH) < 0).isEmpty()) {
+      schedule(Duration.ZERO);
+    }
+  }
+
+  /** To be called after each step of the replica. */
+  void follow() {
+    asked = asked.filter(one -> now().minus(one.at()).compareTo(INTEREST) < 0);
+    if (asked.isPresent() && !seen.version().equals(present.get().version())) {
+      seen = present.get();
+      kept = Optional.empty();
+      schedule(CALM);
+    }
+  }
+
+  void close() {
+    asked = Optional.empty();
+    next.ifPresent(EventLoop.Timer::cancel);
+  }
+
+  private void schedule(Duration calm) {
+    next.ifPresent(EventLoop.Timer::cancel);
+    Duration rest = notBefore.minus(now());
+    next =
+        Optional.of(
+            context.loop().after(rest.compareTo(calm) > 0 ? rest : calm, "answer", this::work));
+  }
+
+  private void work() {
+    next = Optional.empty();
+    if (working) {
+      schedule(CALM);
+    } else {
+      asked.ifPresent(this::compute);
+    }
+  }
+
+  private void compute(Asked what) {
+    working = true;
+    seen = present.get();
+    Cib cib = seen;
+    Duration begun = now();
+    context
+        .platform()
+        .aside(
+            "kept-answer",
+            () -> {
+              Optional<Element> answer = answer(what, cib);
+              context
+                  .loop()
+                  .execute(() -> {
+                    working = false;
+                    notBefore = now().plus(now().minus(begun).multipliedBy(PAUSE_PER_WORK));
+                    kept = answer.map(one -> new Kept(what.question(), cib, one, now()));
+                  });
+            });
+  }
+
+  private Optional<Element> answer(Asked what, Cib cib) {
+    try {
+      return Optional.of(CibQuestions.service().answer(what.question(), cib, what.user()));
+    } catch (RuntimeException | StackOverflowError | LinkageError e) {
+      context.log().log(Level.SEVERE, "a question failed: " + e, e);
+      return Optional.empty();
+    }
+  }
+
+  private Duration now() {
+    return context.platform().elapsed();
+  }
+}

@@ -1,0 +1,31 @@
+package io.systole.daemons.controller;
+
+import io.systole.daemons.inquiry.Inquiries;
+import io.systole.daemons.runtime.KeyedTimers;
+import io.systole.protocol.controller.ControllerState;
+import io.systole.protocol.controller.Timer;
+import io.systole.xml.Element;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Answers {@code <rest>} with the version of the CIB for which the DC has nothing left to do. */
+record DcIdleAnswer(
+    Supplier<ControllerState> state, KeyedTimers<Timer> timers, Inquiries.Answerer others)
+    implements Inquiries.Answerer {
+
+  @Override
+  public void answer(Element question, Consumer<Element> receiver) {
+    if (!question.is("rest")) {
+      others.answer(question, receiver);
+    } else if (state.get().isRestingDc() && !triesAgain()) {
+      receiver.accept(state.get().status().cib().version().writtenTo(Element.of("rest")));
+    } else {
+      receiver.accept(Inquiries.failure("it is no DC, or has work to do"));
+    }
+  }
+
+  private boolean triesAgain() {
+    return timers.isRunning(Timer.of(Timer.Kind.SCHEDULE_RETRY))
+        || timers.isRunning(Timer.of(Timer.Kind.FENCING_RETRY));
+  }
+}

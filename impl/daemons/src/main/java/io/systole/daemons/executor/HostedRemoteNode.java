@@ -1,0 +1,211 @@
+package io.systole.daemons.executor;
+
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
+import io.systole.node.secrets.Secrets;
+import io.systole.protocol.executor.ExecutorEvent;
+import io.systole.protocol.executor.ExecutorInvariants;
+import io.systole.protocol.executor.ExecutorMachine;
+import io.systole.protocol.executor.ExecutorState;
+import io.systole.protocol.executor.OperationOrder;
+import io.systole.protocol.status.NodePlaces;
+import io.systole.xml.Element;
+import io.systole.xml.XmlException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One connection to a remote node, and the executor that takes the node's orders. While the remote
+ * node is joined, its own executor takes them. Otherwise the executor machine runs on this host: it
+ * sends single calls to a remote daemon that has no executor, and records orders as failed if there
+ * is no connection. Only the event loop may use this.
+ */
+final class HostedRemoteNode {
+  private final RoleContext context;
+  private final RemoteNodes.Local local;
+  private final RemoteRelay.Parts parts;
+  private final Reports reports = new Reports();
+  private final List<CompletableFuture<Boolean>> awaitingIdle = new ArrayList<>();
+  private NodeExecutor executor;
+  private boolean closed;
+
+  /** Continues from the state in the journal. */
+  HostedRemoteNode(
+      RoleContext context, RemoteNodes.Local local, RemoteRelay.Parts parts, long lastCallId) {
+    this.context = context;
+    this.local = local;
+    this.parts = parts;
+    ExecutorState state = parts.store().recall(initial(lastCallId));
+    this.executor =
+        parts.store().isCopy()
+            ? new RemoteRelay(context, parts, state, reports)
+            : shell(state, new ExecutorEvent.Reconnected(own().nowMillis()));
+    catchUp();
+  }
+
+  NodeExecutor executor() {
+    return executor;
+  }
+
+  RemoteConnection connection() {
+    return parts.connection();
+  }
+
+  /** Makes a new connection, which joins the node if its daemon has an executor. */
+  void connect(OperationOrder order, Runnable lost) {
+    boolean starts = Task.of(order.operation().name()) == Task.START;
+    dial(new RemoteDialer(context, order, starts, Optional.of(join())), lost);
+  }
+
+  /** Continues the connection of an earlier process, in the same protocol. */
+  void resume(OperationOrder order, Runnable lost) {
+    Optional<Element> join =
+        Optional.of(join().with(RelayMessages.RESUME, "true"))
+            .filter(_ -> executor instanceof RemoteRelay);
+    dial(new RemoteDialer(context, order, false, join), lost);
+    Runnable check =
+        () -> {
+          if (executor instanceof RemoteRelay relay && !relay.hasJoined()) {
+            disconnect();
+          }
+        };
+    var _ = connection().connected().thenRun(() -> context.loop().post("resumed", check));
+  }
+
+  /** Closes the connection. Running operations fail, although their agents keep running. */
+  void disconnect() {
+    connection().close();
+    if (!closed && executor instanceof RemoteRelay relay) {
+      relay.close();
+      ExecutorEvent lost = new ExecutorEvent.ConnectionLost(own().nowMillis());
+      ExecutorState state = checked(relay.state(), lost);
+      parts.store().replace(state, /* isCopy= */ false);
+      executor = shell(state, lost);
+      catchUp();
+      relay.unanswered().forEach(executor::requested);
+      reports.callEnded();
+    }
+  }
+
+  /** Completes on the event loop when only recurring operations run or wait. */
+  CompletableFuture<Boolean> idle() {
+    CompletableFuture<Boolean> idle = new CompletableFuture<>();
+    awaitingIdle.add(idle);
+    reportIdle();
+    return idle;
+  }
+
+  /** Nothing is reported from now on. The connection stays. */
+  void close() {
+    closed = true;
+    executor.close();
+    parts.store().close();
+  }
+
+  private void dial(RemoteDialer dialer, Runnable lost) {
+    Runnable ended =
+        () -> {
+          if (!closed) {
+            disconnect();
+            lost.run();
+          }
+        };
+    connection()
+        .connect(
+            dialer,
+            news -> context.loop().post("news of a remote node", () -> received(news)),
+            () -> context.loop().post("lost connection", ended));
+  }
+
+  private void received(Element news) {
+    if (closed || (connection().isLost() && executor instanceof ExecutorShell)) {
+      return;
+    }
+    if (executor instanceof ExecutorShell shell) {
+      // Only a wrong plan sends an order before the connection has started.
+      var _ = shell.take(new ExecutorEvent.ConnectionLost(own().nowMillis()));
+      shell.close();
+      executor = new RemoteRelay(context, parts, initial(shell.state().lastCallId()), reports);
+      catchUp();
+    }
+    try {
+      ((RemoteRelay) executor).received(news);
+    } catch (XmlException e) {
+      context.log().warning(parts.node() + " is disconnected: " + e.getMessage());
+      disconnect();
+    }
+  }
+
+  /** Returns the copy if it keeps the invariants: a remote node may have sent any state. */
+  private ExecutorState checked(ExecutorState copy, ExecutorEvent lost) {
+    if (ExecutorInvariants.ALL.broken(new ExecutorMachine().step(copy, lost).state()).isEmpty()) {
+      return copy;
+    }
+    context.log().warning(parts.node() + " has reported an impossible state, which is dropped");
+    return initial(copy.lastCallId());
+  }
+
+  private ExecutorShell shell(ExecutorState state, ExecutorEvent first) {
+    RemoteCallGate agents = new RemoteCallGate(connection(), context.platform());
+    RunningAgents.Site site =
+        new RunningAgents.Site(
+            (_, call) -> agents.start(call),
+            local.descriptions(),
+            Optional.empty(),
+            connection()::watcher,
+            Secrets.remembered(context.configuration()));
+    NodeName node = parts.node();
+    ExecutorShell shell =
+        new ExecutorShell(
+            context,
+            ExecutorShell.Parts.untraced(context, node, parts.store(), state, site),
+            reports);
+    var _ = shell.take(first);
+    return shell;
+  }
+
+  /** Passes the epoch and the wanted watches of this node's executor to a new executor. */
+  private void catchUp() {
+    executor.epochSeen(epoch());
+    executor.watchesWanted(own().state().watches().wanted());
+  }
+
+  private Element join() {
+    return RelayMessages.join(context.node(), epoch(), executor.state().lastCallId());
+  }
+
+  private ExecutorState initial(long lastCallId) {
+    return ExecutorState.initial(epoch(), NodePlaces.OF_REMOTE_NODE).withLastCall(lastCallId);
+  }
+
+  private Epoch epoch() {
+    return own().state().epoch();
+  }
+
+  private ExecutorShell own() {
+    return local.executor().get();
+  }
+
+  private void reportIdle() {
+    while (!awaitingIdle.isEmpty() && !executor.state().isBusy()) {
+      awaitingIdle.removeFirst().complete(true);
+    }
+  }
+
+  private final class Reports implements NodeExecutor.Listener {
+    @Override
+    public void publish(Element executed) {
+      local.listener().publish(executed);
+    }
+
+    @Override
+    public void callEnded() {
+      reportIdle();
+      local.listener().callEnded();
+    }
+  }
+}

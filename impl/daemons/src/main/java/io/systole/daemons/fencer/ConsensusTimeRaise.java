@@ -1,0 +1,49 @@
+package io.systole.daemons.fencer;
+
+import io.systole.daemons.runtime.EventLoop;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Raises the consensus time of this node's engine for one attempt to expel a node. Corosync reads
+ * that time when a gather (its membership round) begins, so the raise need not last as long as the
+ * gather. Only the fencer's event loop may use this.
+ */
+final class ConsensusTimeRaise {
+  /** How long the raise lasts: longer than the wait for the peers plus the engine's attempt. */
+  private static final Duration LENGTH = Duration.ofSeconds(3);
+
+  private final EventLoop loop;
+  private final Engine engine;
+  private Optional<EventLoop.Timer> timer = Optional.empty();
+
+  interface Engine {
+    void setPatient(boolean patient, Runnable done, Runnable failed);
+  }
+
+  ConsensusTimeRaise(EventLoop loop, Engine engine) {
+    this.loop = loop;
+    this.engine = engine;
+  }
+
+  /**
+   * @param begun runs when the engine has raised the time; not if the engine refuses
+   */
+  void begin(Runnable begun) {
+    endLater();
+    engine.setPatient(true, begun, () -> {});
+  }
+
+  void end() {
+    if (timer.isPresent()) {
+      timer.get().cancel();
+      timer = Optional.empty();
+      engine.setPatient(false, () -> {}, this::endLater);
+    }
+  }
+
+  private void endLater() {
+    timer.ifPresent(EventLoop.Timer::cancel);
+    timer = Optional.of(loop.after(LENGTH, "end of patience", this::end));
+  }
+}

@@ -1,0 +1,134 @@
+package io.systole.daemons.snapshots;
+
+import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.kernel.NodeName;
+import io.systole.node.snapshots.Series;
+import io.systole.xml.Digest;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Stores this node's CIB once it has settled after a change. The input of a plan shows the cluster
+ * before the plan's actions, and is lost with its DC. These states show the cluster afterwards, on
+ * every node. Only the event loop may use this.
+ */
+public final class StateSnapshotRecorder implements AutoCloseable {
+
+  /** The interval of the checks. A CIB has settled if no change comes for this long. */
+  static final Duration LOOK = Duration.ofSeconds(1);
+
+  /** The delay of the first check after a change. Most transitions end sooner. */
+  static final Duration FIRST_LOOK = Duration.ofSeconds(2);
+
+  /** A CIB that does not settle is kept after this time. */
+  static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+
+  /** The least interval of states that differ only in node attributes, which change often. */
+  static final Duration ATTRIBUTES_ALONE = Duration.ofMinutes(10);
+
+  private final RoleContext context;
+  private final Supplier<Optional<NodeName>> dc;
+  private final SnapshotWriter writer;
+  private Optional<Change> pending = Optional.empty();
+  private Optional<EventLoop.Timer> timer = Optional.empty();
+
+  /** For the writer's thread alone. */
+  private Optional<Kept> last = Optional.empty();
+
+  /**
+   * @param dc the DC that this node had at the time of the change
+   */
+  private record Change(Cib cib, Optional<NodeName> dc, long millis, Duration elapsed) {}
+
+  private record Kept(Digest essence, Duration elapsed) {}
+
+  /**
+   * @param dc supplies the DC that this node has joined; without a DC, the CIB may be stale
+   */
+  public StateSnapshotRecorder(RoleContext context, Supplier<Optional<NodeName>> dc) {
+    this.context = context;
+    this.dc = dc;
+    this.writer = new SnapshotWriter(context);
+  }
+
+  public void cibChanged(Cib cib) {
+    Duration now = context.platform().elapsed();
+    pending = Optional.of(new Change(cib, dc.get(), context.platform().nowMillis(), now));
+    if (timer.isEmpty()) {
+      lookAfter(FIRST_LOOK, now);
+    }
+  }
+
+  /** Stores the pending state, so that the last state shows the stops of the resources. */
+  @Override
+  public void close() {
+    timer.ifPresent(EventLoop.Timer::cancel);
+    keep();
+    writer.close();
+  }
+
+  private void lookAfter(Duration delay, Duration firstChange) {
+    timer = Optional.of(context.loop().after(delay, "keep the state", () -> look(firstChange)));
+  }
+
+  private void look(Duration firstChange) {
+    Duration now = context.platform().elapsed();
+    boolean settled = now.minus(pending.orElseThrow().elapsed()).compareTo(LOOK) >= 0;
+    if (settled || now.minus(firstChange).compareTo(LONGEST_WAIT) >= 0) {
+      keep();
+    } else {
+      lookAfter(LOOK, firstChange);
+    }
+  }
+
+  private void keep() {
+    pending.ifPresent(change -> change.dc().or(dc).ifPresent(known -> offer(change, known)));
+    pending = Optional.empty();
+    timer = Optional.empty();
+  }
+
+  private void offer(Change change, NodeName knownDc) {
+    writer.offer(
+        Series.STATE,
+        change.millis(),
+        change.cib(),
+        () -> {
+          Kept next = new Kept(essence(change.cib()), change.elapsed());
+          if (last.filter(before -> isRepeated(before, next)).isPresent()) {
+            return Optional.empty();
+          }
+          last = Optional.of(next);
+          return Optional.of(
+              Summaries.of(
+                  change.cib(),
+                  change.millis() / 1000,
+                  knownDc.value(),
+                  Summaries.Planned.NOTHING));
+        });
+  }
+
+  private static boolean isRepeated(Kept before, Kept next) {
+    return before.essence().equals(next.essence())
+        && next.elapsed().minus(before.elapsed()).compareTo(ATTRIBUTES_ALONE) < 0;
+  }
+
+  /** The digest of all but the transient attributes and the count of updates. */
+  private static Digest essence(Cib cib) {
+    Element status =
+        cib.status()
+            .withChildren(
+                cib.status().children().stream()
+                    .map(state -> state.withoutChildren(part -> part.is(NodeState.TRANSIENT)))
+                    .toList());
+    return cib.root()
+        .without("num_updates")
+        .withoutChildren(part -> part.is("status"))
+        .plus(status)
+        .digest();
+  }
+}

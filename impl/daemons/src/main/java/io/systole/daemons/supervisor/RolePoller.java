@@ -1,0 +1,80 @@
+package io.systole.daemons.supervisor;
+
+import io.systole.daemons.runtime.RoleLink;
+import io.systole.ipc.IpcException;
+import io.systole.xml.Element;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The periodic requests of a supervisor to its roles.
+ *
+ * @param told receives each answer as an event, with a name
+ * @param now the supervisor's clock, in milliseconds
+ * @param condition whether to ask also for quorum and resources, which the watchdog needs
+ */
+record RolePoller(Told told, LongSupplier now, boolean condition) {
+
+  /** Receives a role's answer as an event. */
+  @FunctionalInterface
+  interface Told {
+    void step(SupervisorEvent event, String what);
+  }
+
+  void ask(String role, RoleLink link) {
+    link.request(Element.of("ping"), new Answer(answer -> ponged(role, answer)));
+    if (!condition) {
+      return;
+    }
+    if (role.equals(SupervisorMachine.CONTROLLER)) {
+      link.request(Element.of("controller-state"), new Answer(this::quorumTold));
+    } else if (role.equals(SupervisorMachine.EXECUTOR)) {
+      long asked = now.getAsLong();
+      link.request(Element.of("executor-state"), new Answer(state -> holdingTold(state, asked)));
+    }
+  }
+
+  void closeExecutor(RoleLink link) {
+    link.request(Element.of("executor-state", "close", "true"), new Answer(this::executorClosed));
+  }
+
+  private void ponged(String role, Element answer) {
+    long pid = Long.parseLong(answer.attribute("pid", "0"));
+    String build = answer.attribute("build", "");
+    told.step(new SupervisorEvent.Ponged(role, pid, build, now.getAsLong()), "pong");
+  }
+
+  private void quorumTold(Element state) {
+    boolean quorate = state.attribute("quorate", "").equals("true");
+    told.step(new SupervisorEvent.QuorumTold(quorate, now.getAsLong()), "quorum");
+  }
+
+  private void holdingTold(Element state, long asked) {
+    told.step(new SupervisorEvent.HoldingTold(holds(state), asked, now.getAsLong()), "resources");
+  }
+
+  /** An executor of an older build reports only how many operations of all kinds wait. */
+  private void executorClosed(Element state) {
+    String due = state.attribute("due", state.attribute("waiting", "0"));
+    boolean holding = holds(state) || !due.equals("0");
+    told.step(new SupervisorEvent.ExecutorClosed(holding, now.getAsLong()), "executor closed");
+  }
+
+  private static boolean holds(Element state) {
+    return !state.attribute("active", "").equals("0") || state.has("forgotten");
+  }
+
+  /** Passes an answer on, and ignores a failure: the machine notices the silence. */
+  private record Answer(Consumer<Element> passed) implements RoleLink.ReplyHandler {
+
+    @Override
+    public void replied(Element answer) {
+      passed.accept(answer);
+    }
+
+    @Override
+    public void failed(IpcException reason) {
+      // The next tick asks again.
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package io.systole.ipc;
+
+import io.systole.posix.GroupMembershipCache;
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/**
+ * The users that may connect to a server: root, the server's user, and the members of one group.
+ *
+ * @param owner the user that the server runs as
+ * @param group the group whose members may also connect
+ */
+public record AccessPolicy(String owner, Optional<String> group) {
+
+  private static final Logger LOG = Logger.getLogger(AccessPolicy.class.getName());
+
+  private static final String ROOT = "root";
+
+  /** Root and the user that this process runs as. */
+  public static AccessPolicy ownerAndRoot() {
+    return new AccessPolicy(System.getProperty("user.name"), Optional.empty());
+  }
+
+  /**
+   * Root, the user of this process, and the members of {@code group}.
+   *
+   * @throws IpcException if there is no such group
+   */
+  public static AccessPolicy withGroup(String group) throws IpcException {
+    try {
+      // Look up with the JDK, not natively, since this runs at each daemon's start (decision 21).
+      var _ =
+          FileSystems.getDefault()
+              .getUserPrincipalLookupService()
+              .lookupPrincipalByGroupName(group);
+    } catch (IOException e) {
+      throw new IpcException(
+          IpcException.Kind.UNUSABLE,
+          new IpcError(
+              "no-such-group",
+              "there is no group '" + group + "' on this machine",
+              "create it (groupadd --system " + group + ") or correct the configuration"),
+          e);
+    }
+    // Create the thread for group lookups now, and not when the first client connects.
+    GroupMembershipCache _ = GroupMembershipCache.system();
+    return new AccessPolicy(System.getProperty("user.name"), Optional.of(group));
+  }
+
+  /**
+   * Whether {@code peer} may connect. Group memberships are cached only briefly, so that a new
+   * member of the group need not wait for a restart.
+   */
+  public boolean allows(Credentials peer) {
+    return peer.user().equals(ROOT)
+        || peer.user().equals(owner)
+        || (group.isPresent()
+            && (group.get().equals(peer.group()) || isMember(peer.user(), group.get())));
+  }
+
+  private static boolean isMember(String user, String group) {
+    return switch (GroupMembershipCache.system().of(user)) {
+      case GroupMembershipCache.Groups.Known known -> known.names().contains(group);
+      case GroupMembershipCache.Groups.Unknown unknown -> {
+        LOG.log(
+            Level.WARNING, "the user {0} is refused: {1}", new Object[] {user, unknown.reason()});
+        yield false;
+      }
+    };
+  }
+}

@@ -1,0 +1,186 @@
+package io.systole.node.access;
+
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.LongSupplier;
+
+/**
+ * Limits which connections may try to log in, and when. Clients without a password must not lock
+ * out real users. So this machine, addresses with an earlier login, and all other addresses have
+ * separate connection limits, and each wrong password makes its address wait longer.
+ */
+public final class LoginThrottle {
+
+  /** The most connections that may be logged in at once. */
+  public static final int MAX_SESSIONS = 64;
+
+  /** The most connections of one {@code Origin} that have not logged in yet. */
+  public static final int MAX_LOGINS = 16;
+
+  /** The most addresses whose login state is remembered. */
+  public static final int MAX_ADDRESSES = 10_000;
+
+  public static final Duration FIRST_DELAY = Duration.ofMillis(250);
+
+  /** Shorter than the login timeout, so that a correct password is always checked in time. */
+  static final Duration LONGEST_DELAY = Duration.ofSeconds(4);
+
+  /** After this time without a wrong password, the failures of an address are forgotten. */
+  public static final Duration FORGOTTEN = Duration.ofMinutes(10);
+
+  private static final int IPV6_NETWORK_BYTES = 8;
+
+  private final LongSupplier nanoClock;
+  private final Map<InetAddress, Address> addresses = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<Origin, Integer> logins = new LinkedHashMap<>();
+  private int sessions;
+
+  /** Where a connection comes from. */
+  public enum Origin {
+    /** This machine. */
+    LOCAL,
+    /** An address from which somebody has logged in. */
+    KNOWN,
+    OTHER
+  }
+
+  /** The login state of one client address. */
+  private static final class Address {
+    final Semaphore turn = new Semaphore(1, true);
+    int connections;
+    int failures;
+    long lastFailure;
+    boolean known;
+  }
+
+  /**
+   * @param nanoClock a monotonic clock in nanoseconds
+   */
+  public LoginThrottle(LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
+  }
+
+  /** Reserves a slot for a new connection; empty if its origin has reached the limit. */
+  public synchronized Optional<Place> connected(InetAddress from) {
+    InetAddress network = network(from);
+    Address address = addresses.getOrDefault(network, new Address());
+    Origin origin =
+        from.isLoopbackAddress() ? Origin.LOCAL : address.known ? Origin.KNOWN : Origin.OTHER;
+    int others = logins.getOrDefault(origin, 0);
+    if (others >= MAX_LOGINS) {
+      return Optional.empty();
+    }
+    logins.put(origin, others + 1);
+    address.connections++;
+    addresses.put(network, address);
+    forgetOldest();
+    return Optional.of(new Place(address, origin));
+  }
+
+  private void forgetOldest() {
+    Iterator<Address> eldest = addresses.values().iterator();
+    while (addresses.size() > MAX_ADDRESSES && eldest.hasNext()) {
+      if (eldest.next().connections == 0) {
+        eldest.remove();
+      }
+    }
+  }
+
+  /** The key for a client: in IPv6 its /64 network, as a machine may use any address in it. */
+  public static InetAddress network(InetAddress from) {
+    if (!(from instanceof Inet6Address) || from.isLoopbackAddress()) {
+      return from;
+    }
+    byte[] bytes = from.getAddress();
+    Arrays.fill(bytes, IPV6_NETWORK_BYTES, bytes.length, (byte) 0);
+    try {
+      return InetAddress.getByAddress(bytes);
+    } catch (UnknownHostException e) {
+      throw new IllegalStateException("the length of an address did not change", e);
+    }
+  }
+
+  /** The slot that one connection occupies until it is closed. */
+  public final class Place implements AutoCloseable {
+
+    private final Address address;
+    private final Origin origin;
+    private boolean loggedIn;
+    private boolean closed;
+
+    private Place(Address address, Origin origin) {
+      this.address = address;
+      this.origin = origin;
+    }
+
+    public Origin origin() {
+      return origin;
+    }
+
+    /** The lock by which an address's passwords are checked one at a time, in order of arrival. */
+    public Semaphore turn() {
+      return address.turn;
+    }
+
+    /** How long the next password of this address has to wait. */
+    public Duration delay() {
+      synchronized (LoginThrottle.this) {
+        long passed = nanoClock.getAsLong() - address.lastFailure;
+        if (address.failures == 0 || passed >= FORGOTTEN.toNanos()) {
+          address.failures = 0;
+          return Duration.ZERO;
+        }
+        int doublings = Math.min(address.failures - 1, 10);
+        long delay = Math.min(FIRST_DELAY.toNanos() << doublings, LONGEST_DELAY.toNanos());
+        return Duration.ofNanos(Math.max(0, delay - passed));
+      }
+    }
+
+    /** Records a wrong password. */
+    public void failed() {
+      synchronized (LoginThrottle.this) {
+        address.failures++;
+        address.lastFailure = nanoClock.getAsLong();
+      }
+    }
+
+    /** Records a correct password. Returns whether the session limit admits this session. */
+    public boolean succeeded() {
+      synchronized (LoginThrottle.this) {
+        address.failures = 0;
+        address.known = true;
+        if (closed || loggedIn || sessions >= MAX_SESSIONS) {
+          return loggedIn;
+        }
+        loggedIn = true;
+        sessions++;
+        logins.merge(origin, -1, Integer::sum);
+        return true;
+      }
+    }
+
+    @Override
+    public void close() {
+      synchronized (LoginThrottle.this) {
+        if (closed) {
+          return;
+        }
+        closed = true;
+        address.connections--;
+        if (loggedIn) {
+          sessions--;
+        } else {
+          logins.merge(origin, -1, Integer::sum);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.systole.node.disk;
+
+import static com.google.common.collect.ImmutableMap.toImmutableMap;
+
+import com.google.common.base.Joiner;
+import com.google.common.collect.ImmutableMap;
+import io.systole.cib.Cib;
+import io.systole.cib.CibException;
+import io.systole.cib.history.StatusHistories;
+import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.NvPair;
+import io.systole.cib.options.ResourceOption;
+import io.systole.cib.options.SetKind;
+import io.systole.posix.PrivateFiles;
+import io.systole.xml.Element;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The first CIB of a cluster that {@code systole cluster setup} has made. The command leaves a
+ * marker file in the folder of the node's CIB, and the node's first start removes that file. This
+ * CIB has no term, so the CIB of any running cluster overrules it.
+ */
+public final class CibTemplate {
+
+  /** The name of the marker file. */
+  public static final String FILE = "new-cluster";
+
+  /** The resource defaults. Without a stickiness, services move whenever a node joins. */
+  private static final ImmutableMap<ResourceOption, String> DEFAULTS =
+      ImmutableMap.of(
+          ResourceOption.RESOURCE_STICKINESS, "100", ResourceOption.MONITOR_ON_EVIDENCE, "true");
+
+  /** The setup writes knet and no quorum device, so recovery on evidence can take effect. */
+  private static final ImmutableMap<ClusterOption, String> OPTIONS =
+      ImmutableMap.of(ClusterOption.RECOVERY_ON_EVIDENCE, "true");
+
+  private CibTemplate() {}
+
+  public static void request(Path folder) throws IOException {
+    PrivateFiles.durableFolder(folder);
+    PrivateFiles.replace(folder.resolve(FILE), "");
+  }
+
+  public static boolean isRequested(Path folder) {
+    return Files.exists(folder.resolve(FILE));
+  }
+
+  public static void withdraw(Path folder) throws IOException {
+    Files.deleteIfExists(folder.resolve(FILE));
+  }
+
+  /** The first CIB's defaults and options, as text for a message. */
+  public static String defaultsInWords() {
+    Joiner.MapJoiner pairs = Joiner.on(", ").withKeyValueSeparator('=');
+    return pairs.join(words(DEFAULTS, ResourceOption::word))
+        + " and "
+        + pairs.join(words(OPTIONS, ClusterOption::word));
+  }
+
+  public static Cib cib() {
+    Element options =
+        NvPair.set(
+            SetKind.CLUSTER_OPTIONS, "cib-bootstrap-options", words(OPTIONS, ClusterOption::word));
+    Element defaults =
+        NvPair.set(
+            SetKind.OPTIONS, "rsc_defaults-meta_attributes", words(DEFAULTS, ResourceOption::word));
+    Element empty = Cib.empty().root();
+    Element configuration =
+        StatusHistories.changed(
+            StatusHistories.changed(
+                Cib.empty().configuration(), "crm_config", old -> old.plus(options)),
+            "rsc_defaults",
+            old -> old.plus(defaults));
+    try {
+      return Cib.of(
+          empty
+              .with("epoch", "1")
+              .withChild(empty.children().indexOf(Cib.empty().configuration()), configuration));
+    } catch (CibException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static <T> ImmutableMap<String, String> words(
+      Map<T, String> values, Function<T, String> word) {
+    return values.entrySet().stream()
+        .collect(toImmutableMap(one -> word.apply(one.getKey()), Map.Entry::getValue));
+  }
+}

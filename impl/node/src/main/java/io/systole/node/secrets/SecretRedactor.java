@@ -1,0 +1,99 @@
+package io.systole.node.secrets;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.PatchChange;
+import io.systole.cib.options.NvPair;
+import io.systole.cib.secrets.SecretNames;
+import io.systole.cib.secrets.SecretRule;
+import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Replaces secrets with {@link SecretNames#HIDDEN} before a value is shown to people. It applies
+ * {@link SecretRule} to messages and changes. If a change omits the name of an {@code <nvpair>},
+ * the pair's value counts as a secret.
+ */
+public final class SecretRedactor {
+
+  private static final String NAME = "name";
+  private static final String VALUE = "value";
+  private static final String PAIR = NvPair.TAG;
+
+  private SecretRedactor() {}
+
+  /** Hides the secrets that a value holds directly. The caller passes nested values separately. */
+  public static Object in(Object value) {
+    return switch (value) {
+      case Element element -> element(element, false);
+      case PatchChange.Modify modify -> modify(modify);
+      case CibEdit.At at when SecretNames.isSecret(at.path()) ->
+          new CibEdit.At(at.path(), at.way(), at.element().map(e -> element(e, true)), at.all());
+      case Map<?, ?> map -> map(map);
+      case String text -> SecretRule.STANDARD.text(text);
+      default -> value;
+    };
+  }
+
+  private static Map<?, ?> map(Map<?, ?> map) {
+    if (map.keySet().stream().noneMatch(SecretRedactor::isSecret)) {
+      return map;
+    }
+    Map<Object, Object> shown = new LinkedHashMap<>();
+    map.forEach((key, value) -> shown.put(key, isSecret(key) ? SecretNames.HIDDEN : value));
+    return shown;
+  }
+
+  private static boolean isSecret(Object key) {
+    return key instanceof String name && SecretNames.isSecret(name);
+  }
+
+  private static PatchChange.Modify modify(PatchChange.Modify modify) {
+    boolean secret = isSecretChange(modify.path().toString(), modify.result());
+    if (!secret || !modify.attributes().containsKey(VALUE)) {
+      return modify;
+    }
+    Map<String, Optional<String>> shown = new LinkedHashMap<>(modify.attributes());
+    shown.put(VALUE, Optional.of(SecretNames.HIDDEN));
+    return new PatchChange.Modify(modify.path(), ImmutableSortedMap.copyOf(shown), modify.result());
+  }
+
+  private static boolean isSecretPair(Element element) {
+    return element
+        .attribute(NAME)
+        .map(SecretNames::isSecret)
+        .orElse(element.is(PAIR) && element.has(VALUE));
+  }
+
+  /**
+   * @param secret whether an enclosing element makes all values in this element secret
+   */
+  private static Element element(Element element, boolean secret) {
+    boolean here = secret || isSecretPair(element) || isSecretChange(element);
+    Element shown =
+        SecretRule.STANDARD.attributes(
+            here && element.has(VALUE) ? element.with(VALUE, SecretNames.HIDDEN) : element);
+    boolean below = secret || isSecretChange(element);
+    return shown.withChildren(
+        element.children().stream().map(child -> element(child, below)).toList());
+  }
+
+  private static boolean isSecretChange(Element element) {
+    return element.is("change")
+        && isSecretChange(
+            element.attribute("path", ""),
+            element.child("change-result").flatMap(all -> all.children().stream().findFirst()));
+  }
+
+  /**
+   * Whether a change affects a secret. Only its path or its resulting element names the parameter.
+   */
+  private static boolean isSecretChange(String path, Optional<Element> result) {
+    return SecretNames.isSecret(path)
+        || result
+            .map(SecretRedactor::isSecretPair)
+            .orElse(path.substring(path.lastIndexOf('/') + 1).startsWith(PAIR));
+  }
+}

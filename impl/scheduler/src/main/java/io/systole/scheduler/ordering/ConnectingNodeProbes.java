@@ -1,0 +1,56 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import io.systole.kernel.Task;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * Drops needless waits for probes on connecting nodes. A start waits for its resource's probes on
+ * all nodes, but a remote node that is off delays them until a timeout, and a guest until it has
+ * booted. So nothing waits for such a probe if the resource is not expected there. The DC plans
+ * again when the node has connected, so the actions on that node still follow their probes.
+ */
+record ConnectingNodeProbes(LiveActions agenda) {
+
+  void passOver() {
+    Set<Action> distant = new LinkedHashSet<>();
+    for (Node node : agenda.cluster.nodes()) {
+      Resource connection = node.connection();
+      if (connection == null || !isConnecting(connection)) {
+        continue;
+      }
+      boolean empty =
+          node.machine().map(this::isStarting).orElseGet(() -> isEmpty(node, connection));
+      agenda
+          .on(node)
+          .filter(Action::isProbe)
+          .filter(one -> empty || agenda.underWay.runsOnce(requireNonNull(one.resource())))
+          .forEach(distant::add);
+    }
+    for (Action then : agenda.all(_ -> !distant.isEmpty())) {
+      agenda.free(then, first -> distant.contains(first) && first.node() != then.node());
+    }
+  }
+
+  /** A silent node counts as empty if its start is retried for ever, or the wait would not end. */
+  private boolean isEmpty(Node remote, Resource connection) {
+    return remote.remoteWasFenced()
+        || (remote.isSilent()
+            && !remote.unclean()
+            && connection.retriesStartForEver(agenda.cluster.options()));
+  }
+
+  private boolean isConnecting(Resource connection) {
+    return isStarting(connection)
+        || agenda.of(connection).anyMatch(one -> agenda.isOrder(one, Task.START));
+  }
+
+  private boolean isStarting(Resource resource) {
+    return agenda.begun(resource, Task.START).findAny().isPresent();
+  }
+}

@@ -1,0 +1,303 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.Streams;
+import io.systole.cib.history.Duty;
+import io.systole.cib.history.Intent;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.preferences.Duties;
+import io.systole.scheduler.preferences.FailedPrimaries;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Lets a plan store its duties when it begins, and remove them when it ends.
+ *
+ * <p>Spec: {@code Plans} and {@code Finishes} of Duties.
+ */
+final class DutyRecorder {
+
+  private final LiveActions agenda;
+  private final List<Duty> groundless = new ArrayList<>();
+  private final List<Action> discharges = new ArrayList<>();
+  private final List<Action> afterStoring = new ArrayList<>();
+
+  /** The duties that this plan cannot fulfil, as in maintenance. They stay in the ledger. */
+  private final List<Duty> postponed = new ArrayList<>();
+
+  DutyRecorder(LiveActions agenda) {
+    this.agenda = agenda;
+  }
+
+  /** Owes the duties until the given actions are done. The ledger's entries then show the rest. */
+  Action oweUntil(List<Duty> duties, List<Action> orderings) {
+    Action point = agenda.ledger.discharge(duties, orderings);
+    groundless.addAll(duties);
+    discharges.add(point);
+    storeBefore(point);
+    return point;
+  }
+
+  void postpone(List<Duty> duties) {
+    postponed.addAll(duties);
+  }
+
+  void storeBefore(Action action) {
+    afterStoring.add(action);
+  }
+
+  /** Adds the actions for the plan's changes of roles, and for the notifications that it owes. */
+  void add() {
+    addForPrimaries();
+    Duties inherited = agenda.duties();
+    Map<String, Duty> steps = new LinkedHashMap<>();
+    ListMultimap<String, Action> actions = MultimapBuilder.hashKeys().arrayListValues().build();
+    List<Action> last = new ArrayList<>(discharges);
+    for (Action action :
+        ImmutableList.sortedCopyOf(
+            inOrder(), agenda.all(one -> !agenda.ordered.isOwed(one) && duty(one).isPresent()))) {
+      Duty duty = duty(action).orElseThrow();
+      steps.put(duty.id(), duty);
+      actions.put(duty.id(), action);
+      last.add(action);
+    }
+    List<Duty> duties = new ArrayList<>(groundless);
+    duties.addAll(
+        inherited.restated(
+            agenda.cluster, agenda.ordered.actions().preferences(), List.copyOf(steps.values())));
+    askForEarlyReviews(duties, actions);
+    endedGuests().flatMap(DutyRecorder::ofGuest).forEach(duties::add);
+    List<Duty> stored = Duties.stored(agenda.cluster);
+    boolean owesAny = !duties.isEmpty();
+    last.addAll(agenda.all(this::completesSteps));
+    postpone(
+        stored.stream().filter(one -> isUnplannedFencing(one) && !duties.contains(one)).toList());
+    duties.addAll(postponed);
+    if (!ImmutableSet.copyOf(duties).equals(ImmutableSet.copyOf(stored))) {
+      Action storing = agenda.ledger.store(duties, List.of());
+      agenda.order(storing, afterStoring.stream());
+      last.add(storing);
+    }
+    List<Intent> running =
+        agenda.underWay.entries().stream()
+            .filter(one -> one.call().hasEffect() && agenda.underWay.runs(one))
+            .toList();
+    running.forEach(one -> last.add(agenda.ledger.begun(one)));
+    Optional<Duty> any =
+        Streams.concat(
+                steps.values().stream(),
+                inherited.open().stream(),
+                running.stream()
+                    .map(Intent::call)
+                    .map(one -> new Duty(one.resource(), one.node(), Duty.Kind.REVIEW, "", "")))
+            .findFirst();
+    if (any.isPresent() && !Duties.isReview(agenda.cluster)) {
+      askForReview(any.get(), last);
+    } else if (owesAny) {
+      agenda.ledger.store(postponed, last);
+    }
+  }
+
+  /** A primary's duty ends with its demotion, since its node may leave before the plan ends. */
+  private void addForPrimaries() {
+    Map<String, Duty> lasting = new LinkedHashMap<>();
+    for (Duty duty : agenda.dutiesOfPrimaries()) {
+      List<Action> demotions = duty.task() == Duty.Kind.RESIGN ? demotions(duty) : List.of();
+      if (demotions.isEmpty()) {
+        lasting.put(duty.id(), duty);
+        awaitProbe(duty);
+      } else {
+        Action _ = oweUntil(List.of(duty), demotions);
+      }
+    }
+    for (Action promotion : agenda.all(one -> one.is(Task.PROMOTE) && agenda.isOrder(one))) {
+      FailedPrimaries.ofPromotion(
+              requireNonNull(promotion.resource()), requireNonNull(promotion.node()))
+          .filter(duty -> groundless.stream().noneMatch(one -> one.id().equals(duty.id())))
+          .ifPresent(duty -> lasting.putIfAbsent(duty.id(), duty));
+    }
+    postpone(List.copyOf(lasting.values()));
+  }
+
+  /** Plans again after the probe of a former primary: even an expected result decides on a hold. */
+  private void awaitProbe(Duty primary) {
+    Node node = agenda.cluster.node(primary.node().value());
+    if (primary.task() != Duty.Kind.RESIGN || node == null) {
+      return;
+    }
+    List<Action> probes =
+        Stream.concat(
+                agenda
+                    .of(primary.resource(), node)
+                    .filter(
+                        one -> one.is(Task.MONITOR) && one.interval() == 0 && agenda.isOrder(one)),
+                begun(primary, Intent.Call::isProbe))
+            .toList();
+    if (!probes.isEmpty()) {
+      Action verdict = agenda.ledger.replan(primary.node(), primary.id() + "_probed_0", probes);
+      agenda.order(verdict, agenda.of(primary.resource(), node).filter(Action::activates));
+    }
+  }
+
+  private Stream<Action> begun(Duty primary, Predicate<Intent.Call> kind) {
+    return agenda.underWay.entries().stream()
+        .filter(one -> agenda.underWay.runs(one) && kind.test(one.call()))
+        .filter(one -> one.call().resource().equals(primary.resource()))
+        .filter(one -> NodeName.same(one.call().node().value(), primary.node().value()))
+        .map(agenda.ledger::begun);
+  }
+
+  private List<Action> demotions(Duty primary) {
+    String id = Duty.id(primary.resource(), Task.DEMOTE.word(), primary.node().value());
+    return Stream.concat(
+            agenda
+                .all(one ->
+                    agenda.isOrder(one) && duty(one).filter(its -> its.id().equals(id)).isPresent())
+                .stream(),
+            begun(primary, call -> call.is(Task.DEMOTE)))
+        .toList();
+  }
+
+  /** The steps of an ordered clone keep their order, also if its instances get other numbers. */
+  private Comparator<Action> inOrder() {
+    return Comparator.<Action>comparingInt(
+            action -> agenda.duties().place(duty(action).orElseThrow()))
+        .thenComparingInt(action -> requireNonNull(action.resource()).instance());
+  }
+
+  /** A review must not interrupt a plan's fencings, notifications, reloads and first monitors. */
+  private boolean completesSteps(Action action) {
+    return action.isFencing()
+        || (agenda.isOrder(action)
+            && (action.is(Task.NOTIFY) || action.is(Task.RELOAD_AGENT) || action.interval() > 0));
+  }
+
+  private boolean isUnplannedFencing(Duty duty) {
+    Resource machine = agenda.cluster.resource(duty.resource());
+    Node host = agenda.cluster.node(duty.node().value());
+    return duty.task() == Duty.Kind.FENCE
+        && machine != null
+        && host != null
+        && machine.status().running().contains(host)
+        && Duties.lastCall(machine, host).equals(duty.lastCall())
+        && agenda.cluster.nodes().stream().noneMatch(guest -> isConnected(guest, machine));
+  }
+
+  private static boolean isConnected(Node guest, Resource machine) {
+    return guest.machine().equals(Optional.of(machine))
+        && guest.online()
+        && !requireNonNull(guest.connection()).status().failed();
+  }
+
+  /** The guests that the plan ends. An empty guest has no fencing action, only a machine stop. */
+  private Stream<Node> endedGuests() {
+    ImmutableSet<Resource> stopped =
+        agenda.all(one -> one.is(Task.STOP) && agenda.isOrder(one)).stream()
+            .map(one -> requireNonNull(one.resource()))
+            .filter(one -> !one.status().mustStopOn().isEmpty())
+            .collect(ImmutableSet.toImmutableSet());
+    return Stream.concat(
+            agenda.all(Action::isFencing).stream().map(one -> requireNonNull(one.node())),
+            agenda.cluster.nodes().stream()
+                .filter(guest -> guest.machine().filter(stopped::contains).isPresent())
+                .filter(guest -> requireNonNull(guest.connection()).status().failed()))
+        .distinct();
+  }
+
+  /**
+   * The duties to fence a guest, which end with any later call of its machine, or with a sound
+   * connection. A guest may only seem lost, since a clean-up has hidden the connection to its host.
+   */
+  private static Stream<Duty> ofGuest(Node guest) {
+    return guest.machine().stream()
+        .flatMap(machine ->
+            machine.status().running().stream()
+                .filter(host -> NodeName.isValid(host.name()))
+                .filter(host ->
+                    host.isMember()
+                        || host.online()
+                        || requireNonNull(guest.connection()).status().failed())
+                .map(host -> duty(machine, host, Duty.Kind.FENCE)));
+  }
+
+  private static Duty duty(Resource resource, Node node, Duty.Kind task) {
+    return new Duty(
+        resource.nameOnNodes(),
+        new NodeName(node.name()),
+        task,
+        Duties.lastCall(resource, node),
+        "");
+  }
+
+  /**
+   * Requests a review: a fresh plan for unforeseen or postponed work. No review follows a review,
+   * so a cluster whose plans never become empty is not restarted without a pause.
+   */
+  private void askForReview(Duty any, List<Action> last) {
+    Duty review = new Duty(any.resource(), any.node(), Duty.Kind.REVIEW, "", "");
+    agenda.ledger.replan(
+        any.node(),
+        "duties_done_0",
+        List.of(
+            agenda.ledger.store(
+                Stream.concat(postponed.stream(), Stream.of(review)).toList(), last)));
+  }
+
+  /**
+   * A family that owes a review of its own gets a fresh plan after its last step. The duties of one
+   * family have the same grounds.
+   *
+   * @param actions the planned actions, by the ids of their duties
+   */
+  private void askForEarlyReviews(List<Duty> duties, ListMultimap<String, Action> actions) {
+    ImmutableListMultimap<String, Duty> families = Multimaps.index(duties, Duty::grounds);
+    for (Duty review : Iterables.filter(duties, one -> one.task() == Duty.Kind.REVIEW)) {
+      List<Action> own =
+          families.get(review.grounds()).stream()
+              .flatMap(one -> actions.get(one.id()).stream())
+              .toList();
+      if (own.stream().anyMatch(agenda::isOrder) && own.size() < actions.size()) {
+        agenda.ledger.replan(review.node(), review.resource() + "_recovered_0", own);
+      }
+    }
+  }
+
+  private static Optional<Duty> duty(Action action) {
+    Resource resource = action.resource();
+    Node node = action.node();
+    if (resource == null
+        || node == null
+        || !resource.isPrimitive()
+        || !NodeName.isValid(node.name())) {
+      return Optional.empty();
+    }
+    Optional<Duty.Kind> task =
+        switch (action.task()) {
+          case DEMOTE -> Optional.of(Duty.Kind.DEMOTE);
+          case STOP -> Optional.of(Duty.Kind.STOP);
+          case START -> Optional.of(Duty.Kind.START);
+          case PROMOTE -> Optional.of(Duty.Kind.PROMOTE);
+          case MIGRATE_TO, MIGRATE_FROM -> Optional.of(Duty.Kind.MIGRATE);
+          default -> Optional.empty();
+        };
+    return task.map(one -> duty(resource, node, one));
+  }
+}

@@ -1,0 +1,87 @@
+package io.systole.scheduler.ordering;
+
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Duty;
+import io.systole.cib.history.Intent;
+import io.systole.kernel.NodeName;
+import io.systole.scheduler.actions.Action;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Adds the actions of a live plan that wait for entries of the ledger, or that change it. */
+final class LedgerActions {
+
+  private final LiveActions agenda;
+  private final Map<TransitionKey, Action> begun = new TreeMap<>();
+  private final Set<TransitionKey> kept = new TreeSet<>();
+
+  LedgerActions(LiveActions agenda) {
+    this.agenda = agenda;
+  }
+
+  /** The action that completes when an open entry of the ledger ends. */
+  Action begun(Intent intent) {
+    Intent.Call call = intent.call();
+    return begun.computeIfAbsent(
+        intent.key(),
+        _ ->
+            agenda.add(
+                LedgerMarks.AWAIT,
+                call.resource() + "_" + call.operation() + "_" + call.intervalMillis(),
+                new LedgerStep.Begun(intent)));
+  }
+
+  /** Makes the ledger keep these entries, and the entries of these actions, beyond this plan. */
+  void keep(List<Intent> entries, List<Action> actions) {
+    entries.forEach(intent -> kept.add(intent.key()));
+    actions.stream().filter(agenda::isOrder).forEach(one -> agenda.mark(one, LedgerMarks.KEPT));
+  }
+
+  boolean isKept(Intent intent) {
+    return kept.contains(intent.key());
+  }
+
+  /**
+   * Adds a step after the actions, at which the ledger drops their entries and the given entries.
+   * The caller makes the step wait for the entries that are open.
+   */
+  Action release(String subject, List<Intent> entries, List<Action> actions) {
+    keep(entries, actions);
+    LedgerStep step =
+        new LedgerStep.Release(entries, actions.stream().filter(agenda::isOrder).toList());
+    return after(actions, LedgerMarks.RELEASE, subject, step);
+  }
+
+  /** Adds a pseudo-action that waits for these actions. */
+  Action point(String subject, List<Action> actions) {
+    return after(actions, "settled", subject, new LedgerStep.Point());
+  }
+
+  /** Adds a step after the actions, at which the given duties replace the stored duties. */
+  Action store(List<Duty> duties, List<Action> actions) {
+    return after(actions, LedgerMarks.OWE, "duties", new LedgerStep.OfDuties(duties));
+  }
+
+  /** Adds a step after the actions, at which the given duties end. */
+  Action discharge(List<Duty> duties, List<Action> actions) {
+    return after(actions, LedgerMarks.DISCHARGE, "duties", new LedgerStep.OfDuties(duties));
+  }
+
+  /** Adds a step after the actions, at which the DC plans again. */
+  Action replan(NodeName node, String key, List<Action> actions) {
+    Action point = agenda.add(LedgerMarks.AWAIT, key, new LedgerStep.Replan(node));
+    agenda.order(actions.stream(), point);
+    agenda.replanAfter(point);
+    return point;
+  }
+
+  private Action after(List<Action> actions, String operation, String subject, LedgerStep step) {
+    Action point = agenda.add(operation, subject + "_" + operation + "_0", step);
+    agenda.order(actions.stream(), point);
+    return point;
+  }
+}

@@ -1,0 +1,363 @@
+package io.systole.scheduler.ordering;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.Intent;
+import io.systole.cib.values.Values;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.preferences.Families;
+import io.systole.scheduler.state.Digests;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceStatus;
+import io.systole.scheduler.state.Role;
+import io.systole.scheduler.underway.LedgerNames;
+import io.systole.scheduler.underway.LedgerView;
+import io.systole.scheduler.underway.PossiblyActive;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The last step of ordering a live plan: it merges the entries of the ledger into the plan. */
+final class LedgerOrderings {
+
+  private static final ImmutableSet<Task> ENDING_MONITORS =
+      ImmutableSet.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.RELOAD_AGENT);
+
+  private final LiveActions agenda;
+  private final LedgerActions ledger;
+  private final LedgerView underWay;
+  private final ClaimLinks claims;
+  private final NotificationRounds rounds;
+  private final RunningOperationLinks begun;
+
+  LedgerOrderings(LiveActions agenda, ClaimLinks claims, NotificationRounds rounds) {
+    this.rounds = rounds;
+    this.agenda = agenda;
+    this.ledger = agenda.ledger;
+    this.underWay = agenda.underWay;
+    this.claims = claims;
+    this.begun = new RunningOperationLinks(agenda);
+  }
+
+  void apply() {
+    Reconnections guests = new Reconnections(agenda);
+    MigrationCompletion migrations = new MigrationCompletion(agenda, begun);
+    DutyRecorder duties = new DutyRecorder(agenda);
+    guests.probeBeforeRestarts();
+    new ConnectingNodeProbes(agenda).passOver();
+    for (Resource clone : Iterables.filter(agenda.cluster.resources(), Resource::notifies)) {
+      new CloneNotifications(new CloneNotifications.Shared(agenda, rounds, begun, duties), clone)
+          .add();
+    }
+    underWay.single().forEach(this::adopt);
+    migrations.add();
+    underWay.possiblyActive().forEach(this::resolve);
+    migrations.orderStops();
+    begun.conclude();
+    guests.awaitConnections(begun);
+    guests.notifyWhileConnected();
+    guests.connectBeforeStops();
+    claims.add();
+    new OwedRestarts(agenda).order();
+    holdPromotions();
+    agenda.all(this::reloadsInVain).forEach(agenda::skip);
+    promoteBeforeReloads();
+    holdSuccessors();
+
+    new Cleanups(agenda, duties).order();
+    releaseTheRest();
+    agenda.all(one -> repeatsDemotion(one) || repeatsDuty(one)).forEach(agenda::skip);
+    holdShutdowns();
+    new Replans(agenda).add();
+    markUrgent();
+    duties.add();
+  }
+
+  private void adopt(Intent intent) {
+    Intent.Call call = intent.call();
+    Node node = agenda.subjects.node(call.node());
+    Optional<Resource> resource = agenda.subjects.on(call.resource(), node);
+    Action end = ledger.begun(intent);
+    boolean foreseen;
+    if (call.hasEffect()) {
+      resource.ifPresent(
+          one -> begun.add(new RunningOperationLinks.Begun(one, call.task(), node, end)));
+      foreseen =
+          underWay.isForeseen(intent)
+              && (call.is(Task.STOP) || call.is(Task.NOTIFY) || hasSameParameters(intent))
+              && !hidesParameters(call);
+    } else {
+      foreseen = takeOver(intent, node, end);
+      resource.filter(_ -> call.recurs()).ifPresent(one -> awaitScore(one.top(), end));
+      if (!foreseen && call.isProbe() && underWay.isClaimed(call.resource(), call.node().value())) {
+        resource.ifPresent(
+            one -> begun.keepBases(new RunningOperationLinks.Begun(one, Task.MONITOR, node, end)));
+      }
+    }
+    begun.uses(node, end);
+    if (!foreseen) {
+      agenda.replanAfter(end);
+    }
+  }
+
+  /** Many agents set their promotion score in the first monitor. */
+  private void awaitScore(Resource clone, Action firstMonitor) {
+    if (clone.promotable()) {
+      agenda.order(
+          firstMonitor,
+          agenda
+              .within(clone)
+              .filter(one -> one.is(Task.PROMOTE) || agenda.notified(one) == Task.PROMOTE));
+    }
+  }
+
+  /** After a refresh, only the result of a demotion shows the parameters in use. */
+  private boolean hidesParameters(Intent.Call call) {
+    LedgerNames present = underWay.subjects();
+    return call.is(Task.DEMOTE)
+        && present.last(call.resource(), present.node(call.node())).isEmpty();
+  }
+
+  private boolean hasSameParameters(Intent intent) {
+    return underWay.changeSince(intent) == Digests.Change.SAME;
+  }
+
+  /**
+   * The plan assumes no result of a running probe or monitor, and so repeats it. Makes the planned
+   * action wait for the running call instead. Returns whether both expect the same result.
+   */
+  private boolean takeOver(Intent intent, Node node, Action end) {
+    Intent.Call call = intent.call();
+    List<Action> planned = agenda.of(call.resource(), node).toList();
+    if (!call.recurs()) {
+      agenda.order(end, planned.stream());
+    } else if (!hasSameParameters(intent)
+        || planned.stream().anyMatch(one -> ENDING_MONITORS.contains(one.task()))) {
+      return false;
+    }
+    Optional<Action> same =
+        planned.stream()
+            .filter(one -> agenda.isOrder(one) && one.operation().equals(call.operation()))
+            .filter(one -> !agenda.ordered.marks(one).contains(LedgerMarks.REPLANS))
+            .filter(one -> one.interval() == call.intervalMillis())
+            .filter(one ->
+                Values.integer(agenda.meta(one, "op_target_rc"), OcfResult.OK)
+                    == intent.key().targetRc())
+            .findFirst();
+    same.ifPresent(one -> {
+      agenda.order(end, one);
+      agenda.skip(one);
+    });
+    return same.isPresent();
+  }
+
+  /**
+   * A resource is known to be inactive only if its stop follows the operation whose outcome is
+   * unknown.
+   */
+  private void resolve(PossiblyActive candidate) {
+    String name = candidate.call().resource();
+    List<Intent> open = candidate.entries().stream().filter(Intent::isOpen).toList();
+    List<Action> stops = new ArrayList<>();
+    boolean ends = open.stream().allMatch(this::ends);
+    for (Node node : Lists.transform(candidate.openNodes(underWay), agenda.subjects::node)) {
+      ends &=
+          agenda.of(name, node).anyMatch(one -> one.is(Task.STOP))
+              || !agenda.subjects.runs(name, node);
+      agenda.of(name, node).filter(Action::takesDown).forEach(stops::add);
+    }
+    for (Action stop : Iterables.filter(stops, agenda::isOrder)) {
+      agenda.order(
+          open.stream()
+              .filter(one -> !(one.call().is(Task.STOP) && underWay.runs(one)))
+              .map(this::endOf),
+          stop);
+    }
+    ledger.keep(candidate.entries(), stops);
+    if (ends) {
+      agenda.order(
+          open.stream().map(this::endOf), ledger.release(name, candidate.entries(), stops));
+    }
+  }
+
+  /** Whether an open entry ends during this plan. */
+  private boolean ends(Intent intent) {
+    return underWay.runs(intent) || agenda.fencingOf(intent).isPresent();
+  }
+
+  private Action endOf(Intent intent) {
+    return agenda
+        .fencingOf(intent)
+        .filter(_ -> !underWay.runs(intent))
+        .orElseGet(() -> ledger.begun(intent));
+  }
+
+  /**
+   * A group that is half promoted does not count as promoted. So its clone orders no promotion
+   * after the demotion of its members.
+   */
+  private void holdPromotions() {
+    for (Action promote : agenda.all(one -> agenda.isOrder(one, Task.PROMOTE))) {
+      Set<Action> earlier = agenda.ordered.inputs().upTo(List.of(promote));
+      agenda
+          .within(requireNonNull(promote.resource()).top())
+          .filter(one -> one.is(Task.DEMOTE) && requireNonNull(one.resource()).isPrimitive())
+          .filter(one -> one.node() != promote.node() && !earlier.contains(one))
+          .forEach(one -> agenda.hold(List.of(one), Stream.of(promote)));
+    }
+  }
+
+  /** A reload before a stop serves only a migration, which the ordering may have ruled out. */
+  private boolean reloadsInVain(Action action) {
+    if (!agenda.isOrder(action, Task.RELOAD_AGENT)) {
+      return false;
+    }
+    List<Action> there =
+        agenda
+            .of(requireNonNull(action.resource()))
+            .filter(one -> one.node() == action.node())
+            .toList();
+    return there.stream().anyMatch(one -> agenda.isOrder(one, Task.STOP))
+        && there.stream().noneMatch(one -> agenda.isOrder(one, Task.MIGRATE_TO));
+  }
+
+  /** The reload of a primary is recorded as a promotion, and would hide an owed promotion. */
+  private void promoteBeforeReloads() {
+    for (Action reload : agenda.all(one -> agenda.isOrder(one, Task.RELOAD_AGENT))) {
+      Resource resource = requireNonNull(reload.resource());
+      if (resource.status().role() == Role.PROMOTED
+          && !agenda.ordered.isPlanned(resource, Task.DEMOTE)) {
+        for (Action promote :
+            agenda.of(resource).filter(one -> agenda.isOrder(one, Task.PROMOTE)).toList()) {
+          agenda.free(promote, reload::equals);
+          agenda.putMeta(promote, ImmutableMap.of(LedgerMarks.AS_STARTED, "true"));
+          agenda.hold(List.of(promote), Stream.of(reload));
+        }
+      }
+    }
+  }
+
+  /** A resource that was moved into a bundle or clone is an orphan where it still runs. */
+  private void holdSuccessors() {
+    for (Resource orphan : agenda.cluster.resources()) {
+      if (orphan.orphan() && orphan.isPrimitive()) {
+        agenda.holdActivations(
+            agenda.calls(orphan, Task.STOP).toList(),
+            agenda.of(orphan.nameOnNodes()).filter(one -> one.is(Task.START)));
+      }
+    }
+  }
+
+  /** Releases the remaining entries of the ledger, for which no action has to wait. */
+  private void releaseTheRest() {
+    for (Intent intent : underWay.entries()) {
+      if (!ledger.isKept(intent) && (!intent.isOpen() || (intent.kept() && ends(intent)))) {
+        Action release = ledger.release(intent.call().resource(), List.of(intent), List.of());
+        if (intent.isOpen()) {
+          agenda.order(endOf(intent), release);
+        }
+      }
+    }
+  }
+
+  /**
+   * A deleted clone counts as one resource on several nodes. Each plan would demote it on all of
+   * them while it is promoted on one.
+   */
+  private boolean repeatsDemotion(Action action) {
+    Resource resource = action.resource();
+    Node node = action.node();
+    if (resource == null || node == null || !resource.orphan() || !action.is(Task.DEMOTE)) {
+      return false;
+    }
+    ResourceStatus.History history = resource.status().histories().get(node);
+    return isClaimedUnpromoted(resource.nameOnNodes(), node)
+        || Stream.ofNullable(history)
+            .flatMap(known -> known.entries().reversed().stream())
+            .filter(entry -> entry.intervalMillis() == 0 || entry.rc() != OcfResult.OK)
+            .limit(1)
+            .anyMatch(last -> last.rc() == OcfResult.OK && last.task() != Task.PROMOTE);
+  }
+
+  /** A claim has the role also after a refresh has erased the history. */
+  private boolean isClaimedUnpromoted(String name, Node node) {
+    return underWay.entriesOf(name).stream()
+            .noneMatch(one -> one.call().is(Task.PROMOTE) && isOn(one.call().node(), node))
+        && underWay.claims().stream()
+            .filter(one -> one.resource().equals(name) && isOn(one.node(), node))
+            .anyMatch(one -> one.role() != Claim.Role.PROMOTED);
+  }
+
+  private static boolean isOn(NodeName name, Node node) {
+    return NodeName.same(name.value(), node.name());
+  }
+
+  /** Whether the recovery has done this stop or demotion, which another node's history demands. */
+  private boolean repeatsDuty(Action action) {
+    return action.takesDown()
+        && agenda.isOrder(action)
+        && !agenda.ordered.isOwed(action)
+        && agenda
+            .duties()
+            .hasDone(
+                requireNonNull(action.resource()), action.task(), requireNonNull(action.node()));
+  }
+
+  /** A node that has left counts as empty, so its shutdown waits for all its operations. */
+  private void holdShutdowns() {
+    for (Action shutdown : agenda.all(one -> one.is(Task.SHUTDOWN))) {
+      Node node = requireNonNull(shutdown.node());
+      agenda.order(
+          agenda.all(one -> one.node() == node && agenda.isOrder(one)).stream()
+              .filter(one -> !one.is(Task.NOTIFY) && one.interval() == 0),
+          shutdown);
+      agenda.order(
+          underWay.entries().stream()
+              .filter(one -> underWay.runs(one) && !one.call().recurs())
+              .filter(one -> one.call().performer().value().equals(node.name()))
+              .map(ledger::begun),
+          shutdown);
+      agenda.order(activationsBeside(node), shutdown);
+    }
+  }
+
+  /** The starts and promotions that may rely on an unmanaged resource on a leaving node. */
+  private Stream<Action> activationsBeside(Node leaving) {
+    List<Resource> left =
+        leaving.running().stream().filter(one -> !agenda.assignment().managed(one)).toList();
+    if (left.isEmpty()) {
+      return Stream.empty();
+    }
+    Families families = Families.of(agenda.cluster, agenda.ordered.actions().preferences());
+    Set<Resource> heads = left.stream().map(families::representative).collect(toImmutableSet());
+    return agenda.all(one -> one.activates() && agenda.isOrder(one)).stream()
+        .filter(one -> heads.contains(families.representative(requireNonNull(one.resource()))));
+  }
+
+  /** Another site or partition may start these resources, so their stops wait for no free slot. */
+  private void markUrgent() {
+    boolean all = agenda.stopsForQuorum();
+
+    List<Action> protective =
+        agenda.all(one ->
+            one.takesDown()
+                && requireNonNull(one.resource()).isPrimitive()
+                && (all || requireNonNull(one.resource()).status().lacksTicket()));
+    agenda.ordered.inputs().upTo(protective).stream()
+        .filter(agenda::isOrder)
+        .forEach(one -> agenda.mark(one, LedgerMarks.URGENT));
+  }
+}

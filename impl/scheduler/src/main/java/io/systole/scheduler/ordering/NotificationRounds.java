@@ -1,0 +1,138 @@
+package io.systole.scheduler.ordering;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Maps;
+import io.systole.cib.NodeState;
+import io.systole.cib.history.Duty;
+import io.systole.cib.history.Intent;
+import io.systole.kernel.Task;
+import io.systole.scheduler.ordering.NotificationRound.Place;
+import io.systole.scheduler.preferences.Duties;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.underway.LedgerNames;
+import io.systole.scheduler.underway.LedgerView;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Reads the progress of the clones' notification rounds from the ledger. */
+final class NotificationRounds {
+
+  private final ActionGraph graph;
+  private final ClusterState cluster;
+  private final LedgerView underWay;
+  private final LedgerNames subjects;
+  private final Supplier<List<Duty>> duties;
+
+  NotificationRounds(ActionGraph graph, LedgerView underWay) {
+    this.graph = graph;
+    this.cluster = graph.actions.cluster();
+    this.underWay = underWay;
+    this.subjects = new LedgerNames(cluster);
+    this.duties =
+        Suppliers.memoize(
+            () -> Duties.stored(cluster).stream().filter(one -> one.task().notifies()).toList());
+  }
+
+  static Duty.Kind notification(Task task) {
+    return task == Task.STOP ? Duty.Kind.NOTIFY_STOP : Duty.Kind.NOTIFY_DEMOTE;
+  }
+
+  NotificationRound of(Resource clone, Task task) {
+    return new NotificationRound(
+        clone,
+        task,
+        clone
+            .primitives()
+            .map(Resource::nameOnNodes)
+            .distinct()
+            .flatMap(name -> underWay.entriesOf(name).stream())
+            .filter(one -> one.kept() && (underWay.succeeds(one) || hasFailed(one)))
+            .filter(one -> NotificationRound.taskOf(one) == task)
+            .sorted(Comparator.comparing(Intent::key))
+            .toList());
+  }
+
+  /** As in Pacemaker, instances are also notified after an operation whose agent has failed. */
+  private boolean hasFailed(Intent intent) {
+    Node node = cluster.node(intent.call().node().value());
+    return intent.stage() == Intent.Stage.FAILED
+        && intent.call().changesRole()
+        && node != null
+        && node.online();
+  }
+
+  /**
+   * The instances, with their ids, that a fencing has demoted or stopped before the others were
+   * notified. Their histories are erased, but the plan announces them as if it had fenced them.
+   */
+  Map<Place, String> fenced(Resource clone, Task task) {
+    Map<Place, String> fenced = new LinkedHashMap<>();
+    if (task == Task.STOP) {
+      Stream.of(Task.DEMOTE, Task.START, Task.PROMOTE)
+          .forEach(other ->
+              fenced.putAll(of(clone, other).lost(place -> isGone(place) && !isLeftBehind(place))));
+      fenced.keySet().removeAll(of(clone, task).listed(task.word()).keySet());
+      fenced.keySet().removeAll(of(clone, task).reached(this::isGone).keySet());
+    }
+    for (Duty duty : duties.get()) {
+      Resource instance = subjects.named(duty.resource()).stream().findFirst().orElse(null);
+      Node node = cluster.node(duty.node().value());
+      if (duty.task() == notification(task)
+          && instance != null
+          && instance.isWithin(clone)
+          && node != null
+          && !subjects.runs(instance.nameOnNodes(), node)) {
+        fenced.put(new Place(instance.nameOnNodes(), node.name()), duty.resource());
+      }
+    }
+    return fenced;
+  }
+
+  /** Like {@code fenced}, plus the fenced instances that a round which can go on has announced. */
+  Map<Place, String> fencedOrAnnounced(Resource clone, Task task) {
+    NotificationRound round = of(clone, task);
+    Map<Place, String> all = fenced(clone, task);
+    if (round.isOpen()) {
+      all.putAll(
+          Maps.filterKeys(
+              round.listed(task.word()),
+              place ->
+                  isGone(place)
+                      && !round.hasReached(place)
+                      && !LedgerNames.isReachable(cluster.node(place.node()))));
+    }
+    return all;
+  }
+
+  /** Whether an unmanaged instance outlived a shutdown. A fencing would erase its history. */
+  private boolean isLeftBehind(Place place) {
+    Node node = cluster.node(place.node());
+    return node != null
+        && !node.online()
+        && !node.expectedUp()
+        && subjects.named(place.name()).stream().noneMatch(one -> one.status().managed())
+        && NodeState.all(cluster.cib()).stream()
+            .map(NodeState::element)
+            .filter(state -> state.id().equals(node.id()))
+            .flatMap(Element::descendants)
+            .anyMatch(one -> one.is("lrm_resource") && one.id().equals(place.name()));
+  }
+
+  /** Whether an instance is lost. A clean-up also erases its history, but then a probe follows. */
+  boolean isGone(Place place) {
+    Node node = cluster.node(place.node());
+    return node == null
+        || (!subjects.runs(place.name(), node)
+            && (!node.online()
+                || subjects.named(place.name()).stream()
+                    .map(one -> graph.first(one, Task.MONITOR, node))
+                    .noneMatch(probe -> probe != null && graph.flags.has(probe, Flags.RUNNABLE))));
+  }
+}

@@ -1,0 +1,89 @@
+package io.systole.scheduler.ordering;
+
+import io.systole.kernel.Task;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Applies a relation to the flags of two actions, and records the reasons for the changes. */
+final class RelationApplier {
+
+  private static final RelationRule.Facts NO_FACTS = new RelationRule.Facts(false, false, false);
+
+  private final ActionGraph graph;
+  private final Flags flags;
+  private final ActionReasons reasons;
+
+  RelationApplier(ActionGraph graph) {
+    this.graph = graph;
+    this.flags = graph.flags;
+    this.reasons = graph.reasons;
+  }
+
+  /**
+   * Applies one relation.
+   *
+   * @param firstFlags the effective flags of first; a collective's depend on its members
+   * @param thenFlags the effective flags of then
+   */
+  void apply(Relation relation, Action first, Action then, int firstFlags, int thenFlags) {
+    if (relation == Relation.ORDERED) {
+      // Most links have only this relation, which changes no flag.
+      return;
+    }
+    RelationRule.Pair after =
+        RelationRule.apply(
+            relation,
+            new RelationRule.Pair(flags.of(first), flags.of(then)),
+            new RelationRule.Worth(firstFlags, thenFlags),
+            facts(relation, first, then));
+    reasons.recordCleared(first, after.first(), then);
+    reasons.recordCleared(then, after.then(), first);
+    flags.put(first, after.first());
+    flags.put(then, after.then());
+  }
+
+  /** Computes only the facts that the relation uses. */
+  private RelationRule.Facts facts(Relation relation, Action first, Action then) {
+    Resource resource = then.resource();
+    return switch (relation) {
+      case PROMOTED_THEN_IMPLIES_FIRST ->
+          new RelationRule.Facts(
+              resource != null && graph.actions.assignment().role(resource) == Role.PROMOTED,
+              false,
+              false);
+      case INTERMEDIATE_STOP ->
+          new RelationRule.Facts(false, managedHere(first.resource(), resource), false);
+      case ASYMMETRIC ->
+          new RelationRule.Facts(false, false, resource != null && settled(resource, then));
+      default -> NO_FACTS;
+    };
+  }
+
+  /** Whether stop and start are of one resource, which is managed. */
+  private boolean managedHere(@Nullable Resource stopped, @Nullable Resource started) {
+    return started != null && graph.actions.assignment().managed(started) && stopped == started;
+  }
+
+  /** Whether the resource already has the state to which {@code then} would bring it. */
+  private boolean settled(Resource resource, Action then) {
+    Role role = graph.greatestRole(resource);
+    if (then.is(Task.STOP) && role == Role.STOPPED) {
+      return true;
+    }
+    List<Node> running = resource.status().running();
+    return then.is(Task.START)
+        && role.atLeast(Role.STARTED)
+        && running.size() == 1
+        && running.get(0) == graph.actions.assignment().node(resource);
+  }
+
+  /** Whether two nodes differ. An action without a node may be on any node. */
+  static boolean apart(@Nullable Node a, @Nullable Node b) {
+    return a != null && b != null && a != b;
+  }
+}

@@ -1,0 +1,307 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import com.google.common.graph.Traverser;
+import io.systole.cib.options.ResourceOption;
+import io.systole.kernel.Task;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.actions.Ordering;
+import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Links the running operations into a plan. The earlier phases treat such an operation as done, so
+ * this class makes the actions that are ordered after the operation wait for its end.
+ */
+final class RunningOperationLinks {
+  private static final ImmutableSet<Task> LEAVING =
+      ImmutableSet.of(Task.DEMOTE, Task.STOP, Task.MIGRATE_TO);
+
+  private final LiveActions agenda;
+
+  /** The orderings, by the resource or pseudo-action that comes first. */
+  private final Supplier<ListMultimap<Object, Ordering>> orderings = Suppliers.memoize(this::index);
+
+  private final ListMultimap<Node, Begun> stops =
+      MultimapBuilder.linkedHashKeys().arrayListValues().build();
+  private final ListMultimap<Node, Action> onRemoteNodes =
+      MultimapBuilder.linkedHashKeys().arrayListValues().build();
+  private final ListMultimap<Node, Action> ofAccess =
+      MultimapBuilder.linkedHashKeys().arrayListValues().build();
+
+  /**
+   * A running operation that the plan treats as done.
+   *
+   * @param end the action that completes when the operation has ended
+   */
+  record Begun(Resource resource, Task task, Node node, Action end) {}
+
+  RunningOperationLinks(LiveActions agenda) {
+    this.agenda = agenda;
+  }
+
+  /** Makes all actions that depend on a running operation wait for it. */
+  void add(Begun begun) {
+    byOrders(begun, _ -> true);
+    inGroup(begun);
+    inOrderedClone(begun);
+    besideOrders(begun);
+    if (!agenda.assignment().managed(begun.resource) && begun.task != Task.NOTIFY) {
+      keepBases(begun);
+    }
+  }
+
+  /** If the resource has no planned stop, its dependencies' stops wait for the operation. */
+  void keepBases(Begun begun) {
+    for (Task task : List.of(Task.DEMOTE, Task.STOP)) {
+      Begun exit = new Begun(begun.resource, task, begun.node, begun.end);
+      byOrders(exit, ordering -> takesBaseAway(begun.resource, ordering.then()));
+      inGroup(exit);
+    }
+  }
+
+  private static boolean takesBaseAway(Resource dependent, Ordering.End then) {
+    Resource base = then.resource();
+    return base != null && base.top() != dependent.top() && LEAVING.contains(then.task());
+  }
+
+  /** Adds the waits for the start or stop that a migration replaces. Dependents may migrate too. */
+  void addMigrated(Begun begun) {
+    Iterable<Resource> firsts =
+        begun.task == Task.START
+            ? Traverser.forGraph(this::migratingAfter).breadthFirst(begun.resource)
+            : List.of(begun.resource);
+    for (Resource first : firsts) {
+      Begun its = new Begun(first, begun.task, begun.node, begun.end);
+      byOrders(
+          its,
+          ordering ->
+              !Ordering.has(ordering.flags(), Relation.IF_FIRST_UNMIGRATABLE)
+                  && !isOfOwnGroup(its, ordering));
+    }
+    besideOrders(begun);
+  }
+
+  /** The dependents that may have migrated too, and so have no start to pass the wait on. */
+  private List<Resource> migratingAfter(Resource first) {
+    return after(first).stream()
+        .filter(ordering -> ordering.first().task() == Task.START)
+        .filter(ordering -> ordering.then().task() == Task.START)
+        .flatMap(ordering -> Stream.ofNullable(ordering.then().resource()))
+        .filter(then -> then.isPrimitive() && then.allowsMigration())
+        .filter(then -> !agenda.ordered.isPlanned(then, Task.START))
+        .toList();
+  }
+
+  private static boolean isOfOwnGroup(Begun begun, Ordering ordering) {
+    Resource then = ordering.then().resource();
+    return then != null
+        && then.isGroup()
+        && then == ordering.first().resource()
+        && begun.resource.isWithin(then);
+  }
+
+  private void besideOrders(Begun begun) {
+    ofResource(begun);
+    if (begun.task != Task.NOTIFY && !begun.task.reloads()) {
+      accessedNodes(begun.resource).forEach(node -> ofAccess.put(node, begun.end));
+    }
+    if (begun.task == Task.STOP) {
+      stops.put(begun.node, begun);
+    }
+    uses(begun.node, begun.end);
+  }
+
+  /** A remote node stays connected until {@code end}. */
+  void uses(Node node, Action end) {
+    if (!node.isMember()) {
+      onRemoteNodes.put(node, end);
+    }
+  }
+
+  /** Adds the waits that follow from all operations together. */
+  void conclude() {
+    new UsedCapacity(agenda).hold(stops);
+    for (Action action : agenda.all(one -> ofAccess.containsKey(one.node()))) {
+      Node node = requireNonNull(action.node());
+      // A device fences a remote node whatever becomes of its connection.
+      if (node.isGuest() || !action.is(Task.FENCE)) {
+        agenda.hold(ofAccess.get(node), Stream.of(action));
+      }
+    }
+    onRemoteNodes.asMap().forEach(this::keepConnected);
+  }
+
+  private void ofResource(Begun begun) {
+    // A notification that is skipped needs no agent.
+    agenda.order(
+        begun.end,
+        agenda
+            .of(begun.resource.nameOnNodes(), begun.node)
+            .filter(one -> agenda.isOrder(one) || !one.is(Task.NOTIFY)));
+    if (!begun.resource.anonymousInstance()) {
+      agenda.order(
+          begun.end,
+          agenda
+              .of(begun.resource)
+              .filter(one ->
+                  one.task().activates()
+                      || (one.is(Task.STOP) && begun.task == Task.DEMOTE)
+                      || (one.takesDown() && begun.task.reloads())));
+    }
+  }
+
+  /** Follows the orderings of the resource and of the collectives that contain it. */
+  void byOrders(Begun begun, Predicate<Ordering> counts) {
+    for (Resource first = begun.resource; first != null; first = first.parent()) {
+      for (Ordering ordering : orderings.get().get(first)) {
+        if (comesAfter(begun, first, ordering) && counts.test(ordering)) {
+          follow(begun, ordering);
+        }
+      }
+    }
+  }
+
+  /** An ordering after a collective's task waits for the task's end, unless it orders its parts. */
+  private static boolean comesAfter(Begun begun, Resource first, Ordering ordering) {
+    Task task = ordering.first().task();
+    Resource then = ordering.then().resource();
+    return task == begun.task
+        ? then == null || !then.isWithin(first)
+        : task == CollectiveActions.completion(begun.task);
+  }
+
+  private void follow(Begun begun, Ordering ordering) {
+    Ordering.End then = ordering.then();
+    Action known = then.action();
+    Stream<Action> found =
+        known != null
+            ? Stream.of(known).filter(agenda.ordered.inputs()::inGraph)
+            : agenda
+                .within(requireNonNull(then.resource()))
+                .filter(one ->
+                    one.operation().equals(then.operation())
+                        && (one.resource() == then.resource() || changesRole(then.task())));
+    boolean local = holdsOnOneNode(ordering);
+    agenda.order(begun.end, found.filter(one -> !local || one.node() == begun.node));
+    if (known != null && known.pseudo() && known.resource() == null) {
+      orderings.get().get(known).forEach(next -> follow(begun, next));
+    }
+  }
+
+  private static boolean changesRole(Task task) {
+    return task.bringsUp() || task.takesDown();
+  }
+
+  private static boolean holdsOnOneNode(Ordering ordering) {
+    Resource first = ordering.first().resource();
+    Resource then = ordering.then().resource();
+    if (first != null
+        && then != null
+        && ordering.first().operation().equals(ordering.then().operation())
+        && Interleaving.standsAlone(first, then, ordering.then().task())
+        && !Ordering.has(ordering.flags(), Relation.SERIALIZE)) {
+      return true;
+    }
+    // A collective's pseudo-actions have no node, so a negative colocation orders it as a whole.
+    boolean ofPrimitives =
+        (first == null || first.isPrimitive()) && (then == null || then.isPrimitive());
+    return Ordering.has(ordering.flags(), Relation.IF_ON_SAME_NODE)
+        || (ofPrimitives && Ordering.has(ordering.flags(), Relation.IF_REQUIRED_ON_SAME_NODE));
+  }
+
+  /** The actions of the other resources that cannot start before a primitive. */
+  Stream<Action> dependents(Resource primitive) {
+    return Stream.iterate(primitive, Objects::nonNull, Resource::parent)
+        .flatMap(first -> after(first).stream())
+        .filter(OwedRestarts::restarts)
+        .flatMap(ordering -> Stream.ofNullable(ordering.then().resource()))
+        .filter(then -> then.outermost() != primitive.outermost())
+        .flatMap(agenda::within);
+  }
+
+  /** The orderings in which a resource comes first. */
+  List<Ordering> after(Resource first) {
+    return orderings.get().get(first);
+  }
+
+  /** Omits capacity orderings, which have their own rule. Serializations count both ways. */
+  private ListMultimap<Object, Ordering> index() {
+    ListMultimap<Object, Ordering> index =
+        MultimapBuilder.linkedHashKeys().arrayListValues().build();
+    for (Ordering ordering : agenda.orderings()) {
+      Action point = ordering.first().action();
+      if (Ordering.has(ordering.flags(), Relation.IF_ON_SAME_NODE_OR_TARGET)) {
+        continue;
+      }
+      if (point == null) {
+        index.put(requireNonNull(ordering.first().resource()), ordering);
+      } else if (point.pseudo() && point.resource() == null) {
+        index.put(point, ordering);
+      }
+      Resource then = ordering.then().resource();
+      if (then != null && Ordering.has(ordering.flags(), Relation.SERIALIZE)) {
+        index.put(
+            then,
+            new Ordering(
+                /* first= */ ordering.then(), /* then= */ ordering.first(), ordering.flags()));
+      }
+    }
+    return index;
+  }
+
+  /** Earlier group members wait for a member's stop, also across members that are stopped. */
+  private void inGroup(Begun begun) {
+    Resource group = begun.resource.parent();
+    if (begun.task == Task.STOP
+        && group != null
+        && group.isGroup()
+        && group.metaIs(ResourceOption.ORDERED, true)) {
+      agenda.order(
+          begun.end,
+          group.children().stream()
+              .takeWhile(member -> member != begun.resource)
+              .flatMap(member ->
+                  member.anonymousInstance()
+                      ? agenda.of(member.nameOnNodes(), begun.node)
+                      : agenda.of(member))
+              .filter(one -> one.is(Task.STOP) || one.is(Task.START) || one.is(Task.MIGRATE_TO)));
+    }
+  }
+
+  /** Anonymous instances are renumbered between plans, so all instances wait for the operation. */
+  private void inOrderedClone(Begun begun) {
+    Resource clone = begun.resource.top();
+    if (clone.isClone() && clone.ordered() && changesRole(begun.task)) {
+      agenda.order(begun.end, agenda.within(clone).filter(one -> agenda.isOrder(one, begun.task)));
+    }
+  }
+
+  /** The nodes that a resource connects to or runs. */
+  private Stream<Node> accessedNodes(Resource resource) {
+    return Stream.concat(Stream.of(resource), resource.contents().stream())
+        .filter(Resource::isConnection)
+        .flatMap(connection -> Stream.ofNullable(agenda.cluster.node(connection.id())));
+  }
+
+  private void keepConnected(Node node, Collection<Action> ends) {
+    Resource connection = node.connection();
+    Stream.concat(Stream.ofNullable(connection), node.machine().stream())
+        .flatMap(agenda::of)
+        .filter(
+            one -> one.is(Task.STOP) || (one.is(Task.MIGRATE_TO) && one.resource() == connection))
+        .forEach(one -> agenda.order(ends.stream(), one));
+  }
+}

@@ -1,0 +1,152 @@
+package io.systole.scheduler.preferences;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.SetMultimap;
+import io.systole.cib.PromotionAttributes;
+import io.systole.cib.options.ClusterOption;
+import io.systole.cib.values.Score;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.HistoryEntry;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Digest;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Computes a digest of the facts on which a family's recovery was planned. The steps of that
+ * recovery change none of these facts, so a different digest is a reason to decide anew.
+ */
+final class RecoveryDigest {
+  private final Preferences preferences;
+  private final List<Node> usable;
+  private final Set<Resource> unpromotable;
+  private final String ofCluster;
+  private final SetMultimap<String, Node> cleared = LinkedHashMultimap.create();
+  private final ImmutableListMultimap<Resource, Contribution> scores;
+  private final ImmutableListMultimap<Resource, OrderingConstraint> orderings;
+
+  RecoveryDigest(ClusterState cluster, Preferences preferences) {
+    this.preferences = preferences;
+    this.usable = cluster.nodes().stream().filter(RecoveryDigest::isUsable).toList();
+    this.unpromotable = cluster.promotionForbidden();
+    cluster
+        .clearedFailCounts()
+        .forEach(one -> cleared.put(one.resource().nameOnNodes(), one.node()));
+    this.ofCluster =
+        List.of(
+                cluster.quorate(),
+                cluster.noQuorumPolicy(),
+                cluster.options().is(ClusterOption.STOP_ALL_RESOURCES),
+                cluster.options().placementStrategy(),
+                usable.stream().map(RecoveryDigest::condition).sorted().toList())
+            .toString();
+    this.scores =
+        Multimaps.index(
+            preferences.lastingContributions().stream()
+                .filter(one -> isUsable(one.node()))
+                .iterator(),
+            Contribution::resource);
+    this.orderings =
+        Multimaps.index(
+            preferences.orderings().stream()
+                .filter(one -> one.then().resource() != null)
+                .iterator(),
+            one -> requireNonNull(one.then().resource()));
+  }
+
+  String of(Families.Family family, RecoveryOutcome outcome) {
+    // The instances of an anonymous clone swap their numbers, so equal facts count once.
+    Set<String> facts = new TreeSet<>(List.of(ofCluster, outcome.toString()));
+    for (Resource member : family.members()) {
+      Consumer<Object> fact = one -> facts.add(member.nameOnNodes() + " " + one);
+      if (!member.top().orphan()) {
+        configuration(member, fact);
+        failures(member, fact);
+      }
+      if (!member.orphan()) {
+        scores(member, fact);
+      }
+    }
+    return Digest.of(String.join("\n", facts).getBytes(UTF_8)).toString();
+  }
+
+  /**
+   * Whether a node counts for the digest. Skips the states that the recovery itself changes: it
+   * fences nodes, lets them leave, and connects remote nodes.
+   */
+  static boolean isUsable(Node node) {
+    return !node.isMember() || (node.online() && !node.unclean() && !node.shutdown());
+  }
+
+  private static String condition(Node node) {
+    return List.of(node.name(), node.standby(), node.maintenance(), node.held(), node.utilization())
+        .toString();
+  }
+
+  private void configuration(Resource member, Consumer<Object> fact) {
+    if (member.parent() == null) {
+      fact.accept(member.xml().digest());
+    }
+    // Surplus instances add no further facts: which are surplus depends on which ones run.
+    if (!member.status().managed()) {
+      fact.accept("unmanaged");
+    }
+    if (member.orphan()) {
+      return;
+    }
+    fact.accept(
+        List.of(member.stickiness(), member.meta("target-role"), unpromotable.contains(member)));
+    for (Colocation one : preferences.dependsOn(member)) {
+      fact.accept(
+          List.of(
+              one.primary().nameOnNodes(), one.score(), one.dependentRole(), one.primaryRole()));
+      for (Node node : one.byName() ? List.<Node>of() : usable) {
+        fact.accept(List.of(one.id(), node.name(), node.attribute(one.attribute())));
+      }
+    }
+    orderings.get(member).forEach(one -> fact.accept(List.of(one.id(), one.relations())));
+  }
+
+  private void scores(Resource member, Consumer<Object> fact) {
+    // Skip the score that pins an unmanaged instance: a surplus instance does not have it.
+    scores.get(member).stream()
+        .filter(one ->
+            member.status().managed() || one.score() < Score.INFINITY || !one.element().isEmpty())
+        .forEach(one -> fact.accept(List.of(one.node().name(), one.score(), one.element())));
+    for (Node node : member.top().promotable() ? usable : List.<Node>of()) {
+      for (Preferences.LocationForRole location : preferences.locationsForRole(member)) {
+        if (location.scores().has(node.index())) {
+          fact.accept(List.of(node.name(), location.id(), location.scores().get(node.index())));
+        }
+      }
+      node.attribute(PromotionAttributes.score(member.nameOnNodes()))
+          .ifPresent(score -> fact.accept(List.of(node.name(), score)));
+    }
+  }
+
+  /** Adds the failures, except those that the plan erases by a cleanup or a remote fencing. */
+  private void failures(Resource member, Consumer<Object> fact) {
+    member
+        .status()
+        .histories()
+        .forEach((node, history) -> {
+          if (isUsable(node)
+              && node.online()
+              && !node.unclean()
+              && !cleared.containsEntry(member.nameOnNodes(), node)) {
+            history.entries().stream()
+                .filter(entry -> entry.id().endsWith("_last_failure_0"))
+                .map(HistoryEntry::xml)
+                .forEach(entry -> fact.accept(List.of(node.name(), entry.digest())));
+          }
+        });
+  }
+}

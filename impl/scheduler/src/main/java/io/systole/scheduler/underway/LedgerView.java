@@ -1,0 +1,283 @@
+package io.systole.scheduler.underway;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Multimaps;
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.ClaimSection;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerSection;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.Sighting;
+import io.systole.cib.history.StatusHistories;
+import io.systole.kernel.AgentName;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Digests;
+import io.systole.scheduler.state.HistoryEntry;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Options;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The entries of the ledger, classified by what a plan may assume about them. */
+public final class LedgerView {
+  private final ClusterState present;
+  private final LedgerNames subjects;
+  private final ImmutableList<Intent> entries;
+  private final ImmutableList<Claim> claims;
+  private final ImmutableListMultimap<String, Intent> byResource;
+  private final List<Migration> migrations = new ArrayList<>();
+  private final List<PossiblyActive> possiblyActive = new ArrayList<>();
+  private final Set<Intent> ofMigrations = new LinkedHashSet<>();
+
+  private LedgerView(ClusterState present, ImmutableList<Intent> entries) {
+    this.present = present;
+    this.subjects = new LedgerNames(present);
+    this.entries = entries;
+    this.claims = present.cib().child("status").map(ClaimSection::read).orElse(ImmutableList.of());
+    this.byResource = Multimaps.index(entries, one -> one.call().resource());
+  }
+
+  public static LedgerView in(ClusterState present) {
+    ImmutableList<Intent> entries =
+        present.cib().child("status").map(LedgerSection::read).orElse(ImmutableList.of());
+    return new LedgerView(present, entries).sorted(List.of());
+  }
+
+  /** Classifies the entries again, on the assumption that these migrations are not completed. */
+  public LedgerView abandoning(List<Migration> abandoned) {
+    return new LedgerView(present, entries).sorted(abandoned);
+  }
+
+  private LedgerView sorted(List<Migration> abandoned) {
+    Set<Intent> taken = new LinkedHashSet<>();
+    for (Migration migration : Migration.among(this)) {
+      if (migration.isLeftToHistory(this)) {
+        continue;
+      }
+      taken.addAll(migration.entries());
+      if (migration.canGoOn(this) && !abandoned.contains(migration)) {
+        migrations.add(migration);
+        ofMigrations.addAll(migration.entries());
+      } else {
+        assumeActive(ImmutableList.of(migration.source(), migration.target()), migration.entries());
+      }
+    }
+    for (Intent intent : entries) {
+      if (hasUnknownOutcome(intent) && intent.call().changesRole() && !taken.contains(intent)) {
+        ImmutableList<Intent> related =
+            entriesOf(intent.call().resource()).stream()
+                .filter(one -> one.call().sharesInstance(intent.call()) && one.call().changesRole())
+                .filter(one ->
+                    hasUnknownOutcome(one)
+                        || (one.kept() && (one.call().is(Task.STOP) || one.call().is(Task.DEMOTE))))
+                .collect(toImmutableList());
+        taken.addAll(related);
+        assumeActive(ImmutableList.of(intent.call().node()), related);
+      }
+    }
+    return this;
+  }
+
+  /** Skips fence devices, which may run twice, and connections, of which a node accepts one. */
+  private void assumeActive(ImmutableList<NodeName> nodes, ImmutableList<Intent> related) {
+    AgentName agent = related.getFirst().call().agent();
+    if (!agent.isFenceDevice() && !agent.isConnection()) {
+      possiblyActive.add(new PossiblyActive(nodes, related));
+    }
+  }
+
+  /** The cluster as its histories show it. */
+  public ClusterState present() {
+    return present;
+  }
+
+  public LedgerNames subjects() {
+    return subjects;
+  }
+
+  public ImmutableList<Intent> entries() {
+    return entries;
+  }
+
+  public ImmutableList<Intent> entriesOf(String resource) {
+    return byResource.get(resource);
+  }
+
+  public ImmutableList<Claim> claims() {
+    return claims;
+  }
+
+  /** Whether the ledger records claims. A DC of an older release writes none. */
+  boolean hasClaims() {
+    return present.cib().child("status").flatMap(ClaimSection::writer).isPresent();
+  }
+
+  public boolean isClaimed(String resource, String node) {
+    return claims.stream()
+        .anyMatch(
+            one -> one.resource().equals(resource) && NodeName.same(one.node().value(), node));
+  }
+
+  /** The running or finished probes that began before a forgotten migration was ruled out. */
+  public List<Intent> earlyProbes() {
+    return entries.stream()
+        .filter(one -> one.kept() && one.call().isProbe() && isReachable(one.call().node()))
+        .filter(one -> one.isOpen() ? runs(one) : isLastAndEmpty(one))
+        .toList();
+  }
+
+  private boolean isLastAndEmpty(Intent probe) {
+    Intent.Call call = probe.call();
+    return Sighting.last(StatusHistories.of(present.cib(), call.resource(), call.node()))
+        .filter(last -> last.isOf(probe.key()) && last.rc() == OcfResult.NOT_RUNNING)
+        .isPresent();
+  }
+
+  public boolean canFence() {
+    return present.quorate() || present.noQuorumPolicy() == Options.NoQuorumPolicy.IGNORE;
+  }
+
+  /** Whether a resource runs now, and can have no further instance. */
+  public boolean runsOnce(Resource resource) {
+    Resource known = present.resource(resource.id());
+    return known != null && !known.top().isClone() && !known.top().status().running().isEmpty();
+  }
+
+  /** The migrations that go on. */
+  public List<Migration> migrations() {
+    return migrations;
+  }
+
+  public List<PossiblyActive> possiblyActive() {
+    return possiblyActive;
+  }
+
+  /** The running operations that are not part of {@link #migrations}. */
+  public List<Intent> single() {
+    return entries.stream().filter(one -> runs(one) && !ofMigrations.contains(one)).toList();
+  }
+
+  /** Whether an operation is open, and its result can arrive. */
+  public boolean runs(Intent intent) {
+    Intent.Call call = intent.call();
+    return intent.isOpen()
+        && isReachable(call.performer())
+        && (isReachable(call.node()) || awaitsProbe(call));
+  }
+
+  /** Whether the plan can assume the state that a running operation will leave. */
+  public boolean isForeseen(Intent intent) {
+    return isReachable(intent.call().node()) && !intent.call().migrates();
+  }
+
+  /** Whether an operation has succeeded, or the plan assumes that it will. */
+  public boolean succeeds(Intent intent) {
+    return intent.stage() == Intent.Stage.DONE || runs(intent);
+  }
+
+  boolean hasUnknownOutcome(Intent intent) {
+    return intent.stage() == Intent.Stage.LOST || (intent.isOpen() && !runs(intent));
+  }
+
+  /** After a clean-up of its connection or machine, a remote node is offline until their probes. */
+  private boolean awaitsProbe(Intent.Call call) {
+    Node node = present.node(call.node().value());
+    Resource connection = node == null ? null : node.connection();
+    if (connection == null) {
+      return false;
+    }
+    Node host = subjects.node(call.performer());
+    return Stream.of(connection, connection.container())
+        .anyMatch(
+            one -> one != null && one.status().running().isEmpty() && !one.status().knownOn(host));
+  }
+
+  public boolean isReachable(NodeName node) {
+    return LedgerNames.isReachable(present.node(node.value()));
+  }
+
+  /** Whether nothing can run on a node. */
+  boolean isDown(NodeName name) {
+    Node node = present.node(name.value());
+    return node == null
+        || (!node.online() && (node.isMember() ? !node.unclean() : node.remoteWasFenced()));
+  }
+
+  /** How the parameters of an operation differ from those that it would receive now. */
+  public Digests.Change changeSince(Intent intent) {
+    Intent.Call call = intent.call();
+    Node node = present.node(call.node().value());
+    Optional<Resource> resource =
+        Optional.ofNullable(node).flatMap(known -> subjects.on(call.resource(), known));
+    if (node == null || resource.isEmpty() || intent.details().digest().isEmpty()) {
+      return Digests.Change.SAME;
+    }
+    // The last entry of the history lists the parameters that a reload can change.
+    Element ordered =
+        subjects
+            .last(call.resource(), node)
+            .filter(_ -> call.migrates())
+            .map(HistoryEntry::xml)
+            .orElse(Element.of(OperationRecord.TAG))
+            .with("operation", call.operation())
+            .with("interval", Long.toString(call.intervalMillis()))
+            .with("op-digest", intent.details().digest());
+    return digests().compare(resource.get(), node, HistoryEntry.of(ordered));
+  }
+
+  private Digests digests() {
+    return new Digests(present, container -> container.status().onlyRunning());
+  }
+
+  /**
+   * Whether only a probe has seen a migration arrive, and the parameters have changed since the
+   * migration began. The probe has recorded the new parameters, but the claim has those in use.
+   */
+  boolean hasArrivedOutdated(Claim claim, Resource resource, Element history) {
+    if (!resource.allowsMigration()) {
+      return false;
+    }
+    String inUse = claim.digest().isEmpty() ? digestOfSource(claim) : claim.digest();
+    Digests digests = digests();
+    return Sighting.last(history)
+        .filter(last -> last.task() == Task.MONITOR && last.rc() == OcfResult.OK)
+        .map(OperationRecord::element)
+        .filter(probe -> !inUse.isEmpty() && !probe.attribute("op-digest", "").equals(inUse))
+        .map(probe ->
+            HistoryEntry.of(
+                probe.with("operation", Task.MIGRATE_TO.word()).with("op-digest", inUse)))
+        .filter(sent ->
+            present.nodes().stream()
+                .noneMatch(
+                    source -> digests.compare(resource, source, sent) == Digests.Change.SAME))
+        .isPresent();
+  }
+
+  /**
+   * The digest from a probe that did not find the resource on a remote source, or empty. The ledger
+   * ends with the last cluster node, but a remote node keeps its claim and its start's parameters.
+   */
+  private String digestOfSource(Claim claim) {
+    return present.nodes().stream()
+        .filter(node -> !node.isMember() && NodeName.isValid(node.name()))
+        .map(node -> StatusHistories.of(present.cib(), claim.resource(), new NodeName(node.name())))
+        .filter(history -> history.has(Sighting.CLAIM))
+        .flatMap(history -> Sighting.last(history).stream())
+        .filter(last -> last.task() == Task.MONITOR && last.rc() == OcfResult.NOT_RUNNING)
+        .map(last -> last.element().attribute("op-digest", ""))
+        .findFirst()
+        .orElse("");
+  }
+}
