@@ -31,7 +31,8 @@ final class Reprobes {
   private Reprobes() {}
 
   /** The resource after a restart of the executor: forgotten, or with a reprobe waiting. */
-  static ManagedResource reprobed(ExecutorStepBuilder draft, ManagedResource resource, long atMillis) {
+  static ManagedResource reprobed(
+      ExecutorStepBuilder draft, ManagedResource resource, long atMillis) {
     Optional<Entry> last = resource.history().last();
     // These two exist only in the executor, so nobody else can have started or stopped them.
     boolean internal = resource.agent().isFenceDevice() || resource.agent().isConnection();

@@ -31,7 +31,7 @@ public record Migration(
     Digests.Change change) {
 
   /** The migrations in the ledger, each with the stops and reloads on its source and target. */
-  static List<Migration> among(UnderWay underWay) {
+  static List<Migration> among(LedgerView underWay) {
     Map<List<String>, Migration> found = new LinkedHashMap<>();
     for (LedgerEntry first : underWay.entries()) {
       String source = first.meta("migrate_source");
@@ -46,7 +46,7 @@ public record Migration(
   }
 
   private static Migration of(
-      UnderWay underWay, LedgerEntry first, NodeName source, NodeName target) {
+      LedgerView underWay, LedgerEntry first, NodeName source, NodeName target) {
     ImmutableList<LedgerEntry> entries =
         underWay.entriesOf(first.call().resource()).stream()
             .filter(one -> one.kept() || one.call().migrates())
@@ -75,7 +75,7 @@ public record Migration(
   }
 
   /** Whether the resource has arrived, and the maintenance of the source holds its stop back. */
-  boolean isHalted(UnderWay underWay) {
+  boolean isHalted(LedgerView underWay) {
     return hasArrived()
         && entry(Task.STOP).isEmpty()
         && underWay.isReachable(source)
@@ -83,7 +83,7 @@ public record Migration(
   }
 
   /** Whether the resource can still arrive on the target, or has arrived there. */
-  boolean canGoOn(UnderWay underWay) {
+  boolean canGoOn(LedgerView underWay) {
     boolean arrives = entry(Task.MIGRATE_FROM).isPresent();
     return underWay.isReachable(target)
         && entries.stream().filter(one -> one.call().migrates()).allMatch(underWay::succeeds)
@@ -97,7 +97,7 @@ public record Migration(
   }
 
   /** After a new connection, a source only reports that it may hold the resource. */
-  private boolean mayHaveStayed(UnderWay underWay) {
+  private boolean mayHaveStayed(LedgerView underWay) {
     return entry(Task.MIGRATE_TO).filter(to -> to.stage() == LedgerEntry.Stage.DONE).isPresent()
         && Sighting.of(
                 source, StatusHistories.of(underWay.present().cib(), resource, source), _ -> false)
@@ -110,12 +110,12 @@ public record Migration(
    * Whether the histories suffice for a plan: an operation after the arrival has failed, or an
    * administrator or a DC without a ledger has taken the resource over.
    */
-  boolean isLeftToHistory(UnderWay underWay) {
+  boolean isLeftToHistory(LedgerView underWay) {
     if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == LedgerEntry.Stage.LOST)) {
       return false;
     }
     boolean failed = entries.stream().anyMatch(one -> one.stage() == LedgerEntry.Stage.FAILED);
-    Subjects subjects = underWay.subjects();
+    LedgerNames subjects = underWay.subjects();
     Optional<HistoryEntry> last =
         underWay.isReachable(source)
             ? subjects.last(resource, subjects.node(source))
