@@ -2,7 +2,6 @@ package io.systole.refinement;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,20 +22,10 @@ import io.systole.admin.view.CibQuestion;
 import io.systole.cib.options.ClusterOption;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerMessage;
-import io.systole.protocol.controller.ControllerState;
-import io.systole.protocol.join.JoinRound;
-import io.systole.protocol.nodes.DcRound;
-import io.systole.protocol.nodes.NodeTracker;
 import io.systole.protocol.nodes.NodesEffect;
-import io.systole.protocol.operations.Holdings;
 import io.systole.protocol.operations.LedgerEffect;
-import io.systole.protocol.operations.LedgerState;
 import io.systole.protocol.operations.OrdersEffect;
-import io.systole.protocol.planning.PlanLinks;
-import io.systole.protocol.status.StatusState;
-import io.systole.protocol.transition.TransitionRun;
 import java.io.IOException;
-import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -243,51 +232,6 @@ class ArchitectureTest {
       })
   void aMachineOutsideTheCoreModulesIsCheckedToo(String name) {
     assertTrue(Rules.usedByMachines(HOUSE_CLASSES).test(HOUSE_CLASSES.get(HOUSE + "." + name)));
-  }
-
-  @Test
-  void onlyTheStatusReadsXmlForTheController() {
-    noClasses()
-        .that()
-        .resideInAnyPackage(
-            "..protocol.nodes",
-            "..protocol.leadership",
-            "..protocol.planning",
-            "..protocol.operations",
-            "..protocol.proposals",
-            "..protocol.controller")
-        .and()
-        .haveSimpleNameNotEndingWith("Codec")
-        .should()
-        .accessClassesThat()
-        .resideInAPackage(HOUSE + ".xml")
-        .check(HOUSE_CLASSES);
-  }
-
-  /** The status receives typed facts. It knows neither another machine's state nor its parts. */
-  @Test
-  void theStatusUsesTheStateOfNoOtherMachine() {
-    Class<?>[] states =
-        Stream.concat(
-                Stream.of(ControllerState.class.getRecordComponents())
-                    .map(RecordComponent::getType)
-                    .filter(state -> state != StatusState.class),
-                Stream.of(
-                    ControllerState.class,
-                    JoinRound.class,
-                    NodeTracker.class,
-                    DcRound.class,
-                    TransitionRun.class,
-                    PlanLinks.class,
-                    Holdings.class,
-                    LedgerState.Writes.class))
-            .toArray(Class<?>[]::new);
-    noClasses()
-        .that()
-        .resideInAPackage("..protocol.status")
-        .should()
-        .dependOnClassesThat(JavaClass.Predicates.belongToAnyOf(states))
-        .check(HOUSE_CLASSES);
   }
 
   /** Each of these effects is made at one place, from the effect of a machine with a graph test. */

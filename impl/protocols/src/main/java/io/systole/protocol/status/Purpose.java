@@ -1,12 +1,10 @@
 package io.systole.protocol.status;
 
-import io.systole.protocol.proposals.ResultGathering;
-
 /** The purpose of a batch of edits. */
 public enum Purpose {
   /** Results of this node's operations. */
   RESULTS(false),
-  /** Results that wait for further ones; see {@link ResultGathering}. */
+  /** Results that wait for further ones, to share one change of the CIB. */
   GATHERED(false),
   /** The whole history of this node, before it confirms. */
   HISTORY(false),
