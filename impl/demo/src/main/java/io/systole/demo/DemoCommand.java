@@ -34,9 +34,9 @@ public final class DemoCommand implements Command {
     return new Usage(
             "demo", "", "Start three nodes on this machine, break one, and watch the recovery")
         .description(
-            "The nodes are processes of this machine with real agents and a fence device each. While a"
-                + " client asks the service, the node that runs it loses its power. Without --once the"
-                + " cluster stays until Ctrl-C. Nothing is left behind.")
+            "The nodes are processes of this machine with real agents and a fence device each."
+                + " While a client asks the service, the node that runs it loses its power. Without"
+                + " --once the cluster stays until Ctrl-C. Nothing is left behind.")
         .example("", "shows a failover and keeps the cluster until Ctrl-C")
         .example("--once", "shows a failover, checks it, and ends with status 0 or 1")
         .example(

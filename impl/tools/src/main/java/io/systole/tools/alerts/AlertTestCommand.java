@@ -18,9 +18,9 @@ public final class AlertTestCommand implements Command {
     return new Usage("alert test", "ALERT", "Call the agent of an alert with a made-up event")
         .description(
             "This node calls the agent once for each recipient, even if the alert is disabled, and"
-                + " prints what the agent has written. The event is that this node is a member of the"
-                + " cluster. An alert that does not select nodes gets an event of a kind that it"
-                + " selects. The exit code is 0 if all calls succeeded.")
+                + " prints what the agent has written. The event is that this node is a member of"
+                + " the cluster. An alert that does not select nodes gets an event of a kind that"
+                + " it selects. The exit code is 0 if all calls succeeded.")
         .example("mail", "calls the agent of the alert mail");
   }
 

@@ -18,9 +18,9 @@ public final class CibLogCommand implements ReadingCommand<ConfigurationLog> {
   public Usage usage() {
     return new Usage("cib log", "", "Show who changed the configuration, and when")
         .description(
-            "The last 50 changes of administrators, and the last 50 of agents and other programs, the"
-                + " newest first. One that came from another node, as when this one joined, has no"
-                + " user and node.")
+            "The last 50 changes of administrators, and the last 50 of agents and other programs,"
+                + " the newest first. One that came from another node, as when this one joined, has"
+                + " no user and node.")
         .example("", "lists them")
         .example("--output-as=xml", "lists them for a program")
         .option(OutputFormat.option());

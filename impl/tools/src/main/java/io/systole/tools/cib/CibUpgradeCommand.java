@@ -30,8 +30,9 @@ final class CibUpgradeCommand implements Command {
   public Usage usage() {
     return new Usage("cib upgrade", "", "Bring the configuration to the newest schema")
         .description(
-            "Every change is told. The original is kept in a file, which 'systole cib replace' takes"
-                + " back. Nothing is changed if the configuration has changed in the meantime.")
+            "Every change is told. The original is kept in a file, which 'systole cib replace'"
+                + " takes back. Nothing is changed if the configuration has changed in the"
+                + " meantime.")
         .example("--dry-run", "tells what would change")
         .example("--keep before.xml", "upgrades, and keeps the old")
         .option(DRY_RUN)

@@ -27,8 +27,8 @@ public final class UpgradeCommand implements Command {
     return new Usage("upgrade", "FILE", "Bring a configuration in a file to the newest schema")
         .description(
             "The result is written to standard output, or to the file that --output names; what was"
-                + " changed is told on standard error. Comments stay, but for those in what is dropped."
-                + " FILE itself is left as it is. FILE may be - for standard input.")
+                + " changed is told on standard error. Comments stay, but for those in what is"
+                + " dropped. FILE itself is left as it is. FILE may be - for standard input.")
         .example("cib.xml > new.xml", "upgrades a file")
         .exampleLine("systole cib query | systole upgrade - > /dev/null", "tells what would change")
         .option(OUTPUT);

@@ -26,9 +26,9 @@ final class BackupCommand implements Command {
     return new Usage("backup", "FILE", "Save everything that the cluster needs in one file")
         .description(
             "Saves the configuration, the secrets, the store for applications, and of each node"
-                + " corosync.conf, systole.xml, keys,"
-                + " accounts, certificates and the settings of SBD. Other nodes are read by ssh. The"
-                + " file is a compressed tar file with mode 0600, and is not encrypted.")
+                + " corosync.conf, systole.xml, keys, accounts, certificates and the settings of"
+                + " SBD. Other nodes are read by ssh. The file is a compressed tar file with mode"
+                + " 0600, and is not encrypted.")
         .example("shop.tar.gz", "saves the cluster")
         .flag("force", "Replace the file if it is there.")
         .flag("no-store", "Leave the store for applications out.")

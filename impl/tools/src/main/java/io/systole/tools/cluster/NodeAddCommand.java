@@ -20,11 +20,11 @@ final class NodeAddCommand implements Command {
   public Usage usage() {
     return new Usage("node add", "NAME=ADDRESS[+ADDRESS]", "Add a node to the running cluster")
         .description(
-            "Gives the machine corosync.conf, systole.xml, keys and secrets, changes corosync.conf on"
-                + " all nodes, and starts the new one. No running service is moved: if one would move,"
-                + " the node begins in standby. The machine needs the package, and all nodes need ssh"
-                + " as root. The same command continues after an interruption, and sets up a node"
-                + " whose machine was installed anew.")
+            "Gives the machine corosync.conf, systole.xml, keys and secrets, changes corosync.conf"
+                + " on all nodes, and starts the new one. No running service is moved: if one would"
+                + " move, the node begins in standby. The machine needs the package, and all nodes"
+                + " need ssh as root. The same command continues after an interruption, and sets up"
+                + " a node whose machine was installed anew.")
         .example("node4=192.0.2.14 --dry-run", "prints the steps")
         .example("node4=192.0.2.14", "adds node4")
         .flag("standby", "Let the node begin in standby.")

@@ -17,10 +17,10 @@ final class NodeRemoveCommand implements Command {
   public Usage usage() {
     return new Usage("node remove", "NODE", "Remove a node from the running cluster")
         .description(
-            "Stops the node, deletes its keys and secrets, changes corosync.conf on all other nodes,"
-                + " and deletes the node with its location constraints and fencing levels from the CIB."
-                + " Drain the node first; a lost node must have been fenced. All nodes need ssh as"
-                + " root. The same command continues after an interruption.")
+            "Stops the node, deletes its keys and secrets, changes corosync.conf on all other"
+                + " nodes, and deletes the node with its location constraints and fencing levels"
+                + " from the CIB. Drain the node first; a lost node must have been fenced. All"
+                + " nodes need ssh as root. The same command continues after an interruption.")
         .example("node4 --dry-run", "prints the steps")
         .example("node4", "removes node4")
         .flag("skip-offline", "Go on although other offline nodes can't be reached.")

@@ -20,11 +20,11 @@ final class UnblockCommand implements Command {
   public Usage usage() {
     return new Usage("cluster unblock", "", "Go on without the nodes that are off")
         .description(
-            "For the survivors of a power cut or of a lost site. It asks whether all absent nodes are"
-                + " really off, and confirms that to the cluster. Then it gives the running"
-                + " nodes quorum, so that they run resources and take changes, and lets the store go"
-                + " on. If an absent node still runs, services run twice. Changes that only the absent"
-                + " nodes have can be set aside when they return.")
+            "For the survivors of a power cut or of a lost site. It asks whether all absent nodes"
+                + " are really off, and confirms that to the cluster. Then it gives the running"
+                + " nodes quorum, so that they run resources and take changes, and lets the store"
+                + " go on. If an absent node still runs, services run twice. Changes that only the"
+                + " absent nodes have can be set aside when they return.")
         .example("--dry-run", "prints the absent nodes and the steps")
         .example("", "asks, and goes on without them")
         .yes()

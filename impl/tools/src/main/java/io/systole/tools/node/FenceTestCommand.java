@@ -39,11 +39,11 @@ final class FenceTestCommand implements Command {
     return new Usage(
             "fence-test", "NODE | --all", "Test whether a node can be fenced, without fencing it")
         .description(
-            "Each other node asks its fence devices whether they answer and whether NODE has power. The"
-                + " command then says what a real fencing would do, in which order, and how long that"
-                + " may take. The exit code is 0 if devices that have answered can fence the node. Only"
-                + " --reboot proves that the power really goes. 'systole status' shows when each device"
-                + " has last answered.")
+            "Each other node asks its fence devices whether they answer and whether NODE has power."
+                + " The command then says what a real fencing would do, in which order, and how"
+                + " long that may take. The exit code is 0 if devices that have answered can fence"
+                + " the node. Only --reboot proves that the power really goes. 'systole status'"
+                + " shows when each device has last answered.")
         .example("node2", "tests all devices that can fence node2")
         .example("--all", "tests all devices for all nodes")
         .example("node2 --device power-node2", "tests one device")

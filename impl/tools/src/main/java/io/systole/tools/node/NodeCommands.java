@@ -56,8 +56,8 @@ public final class NodeCommands {
     public Usage usage() {
       return new Usage("node start", "", "Start Systole on this node")
           .description(
-              "Starts the supervisor with this node's configuration and waits until the node's daemons"
-                  + " answer. Where the unit systole exists, systemd starts it.")
+              "Starts the supervisor with this node's configuration and waits until the node's"
+                  + " daemons answer. Where the unit systole exists, systemd starts it.")
           .example("", "starts the node that this machine is")
           .example("--config demo/node2/systole.xml", "starts another node");
     }

@@ -21,11 +21,10 @@ public final class OptionsCommand implements ReadingCommand<OptionList> {
             "[KIND|NAME...]",
             "Show what a configuration may set, with defaults and meanings")
         .description(
-            "KIND is cluster, resource, operation or fencing. NAME is the name of an option, be it the"
-                + " present or an older one. Without either all options are shown. The daemons take"
-                + " their defaults from the same table. On a node, it also shows the present"
-                + " value of a cluster option, and of the defaults of resources and"
-                + " operations.")
+            "KIND is cluster, resource, operation or fencing. NAME is the name of an option, be it"
+                + " the present or an older one. Without either all options are shown. The daemons"
+                + " take their defaults from the same table. On a node, it also shows the present"
+                + " value of a cluster option, and of the defaults of resources and operations.")
         .example("cluster", "shows all cluster options")
         .example("stonith-enabled", "shows one, by its older name")
         .example("--output-as=xml", "shows all, for a program to read")

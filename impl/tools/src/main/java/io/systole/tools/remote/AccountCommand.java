@@ -16,9 +16,10 @@ public final class AccountCommand implements Command {
   public Usage usage() {
     return new Usage("remote account", "USER", "Make an account for access from other machines")
         .description(
-            "Asks for a password, or reads it from standard input, and prints the line that admits the"
-                + " user. Add it to the file that <remote accounts=\"FILE\"> of each node names, which"
-                + " only the daemons' user may read. The password itself is not in it.")
+            "Asks for a password, or reads it from standard input, and prints the line that admits"
+                + " the user. Add it to the file that <remote accounts=\"FILE\"> of each node"
+                + " names, which only the daemons' user may read. The password itself is not in"
+                + " it.")
         .exampleLine(
             "(umask 077; systole remote account hacluster >>/etc/systole/accounts)",
             "lets tools log in as hacluster");

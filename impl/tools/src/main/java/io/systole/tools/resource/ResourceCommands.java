@@ -98,8 +98,9 @@ public final class ResourceCommands {
         usage ->
             usage
                 .description(
-                    "Removes its fail counts and failed operations, on one node or on all, and probes it"
-                        + " again. The whole group or clone is cleaned up, as by crm_resource --cleanup.")
+                    "Removes its fail counts and failed operations, on one node or on all, and"
+                        + " probes it again. The whole group or clone is cleaned up, as by"
+                        + " crm_resource --cleanup.")
                 .example("web node2", "forgets web's failures on node2")
                 .example("", "forgets the failures of all resources"),
         ResourceCommands::cleaned);
@@ -123,7 +124,8 @@ public final class ResourceCommands {
         usage ->
             usage
                 .description(
-                    "Resources that depend on it are restarted too. Of a clone, NODE names one instance.")
+                    "Resources that depend on it are restarted too. Of a clone, NODE names one"
+                        + " instance.")
                 .example("web", "restarts web, and ends when it runs again"),
         (_, id) -> List.of(id + " was restarted"));
   }

@@ -25,9 +25,9 @@ public final class RuleCommand implements ReadingCommand<RuleResults> {
     return new Usage("rule", "[RULE...]", "Show whether rules hold, and why")
         .description(
             "RULE is the id of a rule; without one all are shown. A rule about nodes is shown per"
-                + " node, unless one is named. The status is 0 if every rule holds; else that of the"
-                + " first that does not: 110 if its time is over, 111 if it is to come, 113 if it is"
-                + " something else than time.")
+                + " node, unless one is named. The status is 0 if every rule holds; else that of"
+                + " the first that does not: 110 if its time is over, 111 if it is to come, 113 if"
+                + " it is something else than time.")
         .example("", "shows all rules of the cluster")
         .example(
             "web-in-office-hours --date '2026-12-24 18:00'", "shows whether a rule will hold then")

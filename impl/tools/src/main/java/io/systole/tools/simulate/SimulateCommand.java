@@ -21,9 +21,9 @@ public final class SimulateCommand implements ReadingCommand<SimulationResult> {
   public Usage usage() {
     return new Usage("simulate", "", "Show what the cluster would do")
         .description(
-            "Plans a transition for the CIB of a file or of the running cluster, executes it on a copy"
-                + " of the cluster's state, and shows the status before and after. Nothing is done to"
-                + " the cluster. The options are those of crm_simulate.")
+            "Plans a transition for the CIB of a file or of the running cluster, executes it on a"
+                + " copy of the cluster's state, and shows the status before and after. Nothing is"
+                + " done to the cluster. The options are those of crm_simulate.")
         .example("-LS --node-fail node2", "shows what the loss of node2 would mean")
         .example("-x cib.xml -RsQ", "prints the scores for a saved CIB")
         .example("--suite DIR --out DIR", "runs a regression suite")

@@ -27,11 +27,11 @@ public final class ConformCommand implements Command {
             "PROTOCOL PROGRAM [ARGUMENT...]",
             "Test another implementation of a protocol")
         .description(
-            "Starts the program, writes one event per line to it, and checks each step that it answers"
-                + " with against the TLA+ specification. PROTOCOL is "
+            "Starts the program, writes one event per line to it, and checks each step that it"
+                + " answers with against the TLA+ specification. PROTOCOL is "
                 + ProtocolNames.ALL
-                + ". Put -- before a program that has options. The status is 0 if all steps are right,"
-                + " and 65 otherwise.")
+                + ". Put -- before a program that has options. The status is 0 if all steps are"
+                + " right, and 65 otherwise.")
         .example("election python3 election.py", "tests an election in Python");
   }
 

@@ -22,8 +22,8 @@ public final class DiagramCommand implements Command {
   public Usage usage() {
     return new Usage("trace diagram", "FILE...", "Draw traces as a sequence diagram")
         .description(
-            "The picture is SVG: a line of life for each machine of each node, a row for each step, and"
-                + " an arrow for each message. An event that was refused is hollow. At most "
+            "The picture is SVG: a line of life for each machine of each node, a row for each step,"
+                + " and an arrow for each message. An event that was refused is hollow. At most "
                 + MAX_STEPS
                 + " steps are drawn; choose them with the options.")
         .example("run.ndjson > run.svg", "draws all steps")

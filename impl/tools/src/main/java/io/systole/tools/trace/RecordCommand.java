@@ -34,10 +34,10 @@ public final class RecordCommand implements Command {
   public Usage usage() {
     return new Usage("trace record", "[FOLDER...]", "Record what a running cluster does")
         .description(
-            "Every process of a node with trace=\"FOLDER\" on <systole> tells all its steps from its"
-                + " start there. This makes one trace of them, up to now, in an order that agrees with"
-                + " the messages. Name the folders of several nodes to have the messages between them"
-                + " in it; without any, it is this node's alone.")
+            "Every process of a node with trace=\"FOLDER\" on <systole> tells all its steps from"
+                + " its start there. This makes one trace of them, up to now, in an order that"
+                + " agrees with the messages. Name the folders of several nodes to have the"
+                + " messages between them in it; without any, it is this node's alone.")
         .example("-o node.ndjson", "records this node")
         .example(
             "--for 10 -o run.ndjson /var/tmp/n1 /var/tmp/n2",

@@ -33,8 +33,8 @@ public final class ReplayCommand implements Command {
     return new Usage("trace replay", "FILE...", "Show traces step by step")
         .description(
             "For each step: who took it, the event with its arguments and cause, which parts of the"
-                + " state changed, and what the world was asked for. Several files, or a folder, are"
-                + " put into one order that agrees with the messages.")
+                + " state changed, and what the world was asked for. Several files, or a folder,"
+                + " are put into one order that agrees with the messages.")
         .example("run.ndjson", "shows all steps")
         .example("traces --node node1 --machine Controller", "shows what one node's controller did")
         .example(

@@ -60,10 +60,10 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
     return new Usage("trace validate", "FILE...", "Check traces")
         .description(
             "A trace is refused if it is empty, cut, or changed: each machine's steps have to be a"
-                + " chain of states, each state has to have its digest, a refused event has to leave"
-                + " all as it was, and each message has to have been sent once, before it was"
-                + " received. A folder stands for the files in it that end in .ndjson. The status is"
-                + " 0 if nothing is wrong, and 65 otherwise.")
+                + " chain of states, each state has to have its digest, a refused event has to"
+                + " leave all as it was, and each message has to have been sent once, before it was"
+                + " received. A folder stands for the files in it that end in .ndjson. The status"
+                + " is 0 if nothing is wrong, and 65 otherwise.")
         .example("run.ndjson", "checks one trace")
         .example(
             "--spec=fencing run.ndjson",

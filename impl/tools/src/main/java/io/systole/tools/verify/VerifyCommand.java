@@ -27,9 +27,9 @@ public final class VerifyCommand implements ReadingCommand<Verdicts> {
   public Usage usage() {
     return new Usage("verify", "FILE...", "Check configurations in files")
         .description(
-            "Each file is checked by the schema that its validate-with asks for, and then for what no"
-                + " schema can say. FILE may be - for standard input. The status is 0 if no file has"
-                + " an error; warnings do not change it.")
+            "Each file is checked by the schema that its validate-with asks for, and then for what"
+                + " no schema can say. FILE may be - for standard input. The status is 0 if no file"
+                + " has an error; warnings do not change it.")
         .example("cib.xml", "checks one file")
         .example(
             "--schema-only --output-as=xml *.xml", "checks the form of many, for a program to read")

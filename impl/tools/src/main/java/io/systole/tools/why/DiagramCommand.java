@@ -23,8 +23,8 @@ public final class DiagramCommand implements ReadingCommand<ResourceGraph> {
     return new Usage(
             "diagram", "[RESOURCE]", "Draw resources, their constraints and where they run")
         .description(
-            "Prints a picture as SVG. With RESOURCE it has only that resource, all that it depends on,"
-                + " and all that depends on it. Nothing is changed.")
+            "Prints a picture as SVG. With RESOURCE it has only that resource, all that it depends"
+                + " on, and all that depends on it. Nothing is changed.")
         .example("> cluster.svg", "draws the running cluster")
         .example("web --cib saved.xml > web.svg", "draws a part of a saved CIB")
         .option(WhyCommand.CIB);

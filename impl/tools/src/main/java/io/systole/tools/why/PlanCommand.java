@@ -27,9 +27,9 @@ public final class PlanCommand implements ReadingCommand<PlanPreview> {
   public Usage usage() {
     return new Usage("plan", "", "Show what a change to the configuration would do")
         .description(
-            "Applies the change to a copy of the CIB, plans for both, and shows what would be done on"
-                + " account of the change, and what has to be done in any case. Without --with it shows"
-                + " what the cluster is about to do. Nothing is changed.")
+            "Applies the change to a copy of the CIB, plans for both, and shows what would be done"
+                + " on account of the change, and what has to be done in any case. Without --with"
+                + " it shows what the cluster is about to do. Nothing is changed.")
         .example("--with change.xml", "shows what change.xml would do")
         .exampleLine(
             "echo '<rsc_location id=\"l1\" rsc=\"web\" node=\"n2\" score=\"50\"/>'"

@@ -32,10 +32,10 @@ public final class WhyCommand implements ReadingCommand<Reasons>, LooksBack {
     return new Usage(
             "why", "RESOURCE [on NODE] | NODE", "Explain why a resource is where it is, or is not")
         .description(
-            "Answers from the same decisions that the cluster makes: what becomes of the resource, why"
-                + " it is (not) on a node, how the nodes score and what each score is made of, and"
-                + " which elements of the configuration decided. Of a node it explains why it is"
-                + " treated as it is. Nothing is changed.")
+            "Answers from the same decisions that the cluster makes: what becomes of the resource,"
+                + " why it is (not) on a node, how the nodes score and what each score is made of,"
+                + " and which elements of the configuration decided. Of a node it explains why it"
+                + " is treated as it is. Nothing is changed.")
         .example("web", "explains why web is where it is")
         .example("web on node2", "explains why web is, or is not, on node2")
         .example("node2", "explains why node2 is, or is not, to be fenced")

@@ -87,7 +87,8 @@ class RehearseCommandTest {
   @Test
   void unfencingIsNoCycle() throws Exception {
     String provides =
-        "<meta_attributes id='u'><nvpair id='v' name='provides' value='unfencing'/></meta_attributes>";
+        "<meta_attributes id='u'><nvpair id='v' name='provides'"
+            + " value='unfencing'/></meta_attributes>";
     Invocation.Answer answer =
         rehearse(
             SOUND.replace("</instance_attributes>", "</instance_attributes>" + provides),
