@@ -74,7 +74,9 @@ public final class ExecutorRole implements Role {
     this(RemoteAgents::new);
   }
 
-  /** @param connections creates the connections to remote nodes */
+  /**
+   * @param connections creates the connections to remote nodes
+   */
   public ExecutorRole(Supplier<RemoteConnection> connections) {
     this.connections = connections;
   }
@@ -103,14 +105,14 @@ public final class ExecutorRole implements Role {
             context,
             new RemoteNodes.Local(descriptions, reports, () -> parts().local()),
             connections);
-    Operations.Site site =
-        new Operations.Site(
+    RunningAgents.Site site =
+        new RunningAgents.Site(
             (order, call) ->
                 call.agent().isConnection()
                     ? remote.perform(order)
                     : pauses.watch(call, agents.start(call), () -> {}),
             descriptions,
-            Optional.of(new Operations.Machine(agents, open)),
+            Optional.of(new RunningAgents.Machine(agents, open)),
             agents::watcher,
             Secrets.remembered(context.configuration()));
     var runner =

@@ -28,14 +28,16 @@ final class PacemakerGateway {
 
   private final Peer peer;
   private final Consumer<IpcRequest> manager;
-  private final OlderVersions versions;
+  private final CibVersionMask versions;
   private final PacemakerSubscription subscription;
 
-  /** @param manager receives each request, and may answer it on any thread */
+  /**
+   * @param manager receives each request, and may answer it on any thread
+   */
   PacemakerGateway(
       Peer peer,
       Consumer<IpcRequest> manager,
-      OlderVersions versions,
+      CibVersionMask versions,
       PacemakerSubscription subscription) {
     this.peer = peer;
     this.manager = manager;
@@ -200,7 +202,7 @@ final class PacemakerGateway {
     for (Element edit : edits) {
       List<Element> data = new ArrayList<>();
       for (Element one : edit.children()) {
-        Element taken = OlderVersions.taken(one, own);
+        Element taken = CibVersionMask.taken(one, own);
         data.add(taken.is(PatchCodec.DIFF) ? PatchCodec.fittedTo(taken, own) : taken);
       }
       change.child(edit.withChildren(data));

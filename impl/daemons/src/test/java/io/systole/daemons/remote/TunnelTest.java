@@ -66,7 +66,7 @@ final class TunnelTest {
   @ParameterizedTest
   @CsvSource({"cib_replace,'',0", "cib_replace,/cib,2", "cib_modify,'',0"})
   void aWrittenRootLowersNothing(String operation, String section, int options) throws Exception {
-    Element cib = new OlderVersions().shown(tools.own()).with("remote-tls-port", "0");
+    Element cib = new CibVersionMask().shown(tools.own()).with("remote-tls-port", "0");
 
     assertEquals(0, tools.write(operation, section, options, cib));
     assertEquals(OWN, versions(tools.own()));
@@ -92,6 +92,22 @@ final class TunnelTest {
             "cib_apply_diff", "", 0, withVersions ? diff : PatchCodec.withoutVersions(diff)));
     assertEquals(OWN, versions(tools.own()));
     assertEquals("0", tools.own().attribute("remote-tls-port", ""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cib_apply_diff", "cib_patch"})
+  void aPatchOfAMissingElementIsABadPatch(String operation) throws Exception {
+    Element diff =
+        Xml.parse(
+"""
+<diff format='2'>
+<change operation='modify' path="/cib/configuration/resources/primitive[@id='absent']">
+<change-list><change-attr name='type' operation='set' value='x'/></change-list>
+<change-result><primitive id='absent' type='x'/></change-result>
+</change></diff>
+""");
+
+    assertEquals(PacemakerStatus.BAD_PATCH.code(), tools.write(operation, "", 0, diff));
   }
 
   @Test
