@@ -38,8 +38,7 @@ final class TestAgents {
             folder,
             "leading",
             "",
-            "<action name='promote'/><action name='monitor' role='Promoted' interval='9s'"
-                + " timeout='3s'/>");
+            "<action name='promote'/><action name='monitor' role='Promoted' interval='9s' timeout='3s'/>");
         AgentCatalog catalog = session.agentCatalog();
         for (String agent :
             List.of(

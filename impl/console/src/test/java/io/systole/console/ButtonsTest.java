@@ -47,11 +47,9 @@ class ButtonsTest {
       String permission, String on, @Nullable String off, @TempDir Path folder) throws Exception {
     try (ConsoleNode site = new ConsoleNode(folder)) {
       site.node.ask(
-          "<change><replace section='acls'><acls><acl_role id='own'><acl_permission id='r'"
-              + " kind='read' xpath='/cib'/><acl_permission id='p' "
+          "<change><replace section='acls'><acls><acl_role id='own'><acl_permission id='r' kind='read' xpath='/cib'/><acl_permission id='p' "
               + permission
-              + "/></acl_role><acl_target id='alice'><role"
-              + " id='own'/></acl_target></acls></replace></change>");
+              + "/></acl_role><acl_target id='alice'><role id='own'/></acl_target></acls></replace></change>");
       WebClient alice = site.alice();
       ListMultimap<String, String> links = links(alice);
       Splitter list = Splitter.on("; ").omitEmptyStrings();
@@ -76,10 +74,9 @@ class ButtonsTest {
   void aPageWithoutTimeOffersAnActionUntilItsNextUpdate(@TempDir Path folder) throws Exception {
     try (ConsoleNode site = new ConsoleNode(folder)) {
       site.node.ask(
-          "<change><replace section='acls'><acls><acl_role id='slow'><acl_permission id='r'"
-              + " kind='read' xpath='/cib'/><acl_permission id='p' kind='write'"
-              + " xpath='/cib/configuration/nodes'/></acl_role><acl_target id='alice'><role"
-              + " id='slow'/></acl_target></acls></replace></change>");
+          "<change><replace section='acls'><acls><acl_role id='slow'><acl_permission id='r' kind='read' xpath='/cib'/>"
+              + "<acl_permission id='p' kind='write' xpath='/cib/configuration/nodes'/></acl_role>"
+              + "<acl_target id='alice'><role id='slow'/></acl_target></acls></replace></change>");
       WebClient alice = site.alice();
       site.tick = Duration.ofSeconds(2);
       assertTrue(links(alice).get("Stop").stream().anyMatch(address -> !address.isEmpty()));

@@ -20,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CollectedEditsTest {
   private static final String BATCH = "/api/v1/actions/batch";
   private static final String TWO =
-      ""
-          + "'edits':[{'action':'stop','fields':{'resource':'web'}},{'action':'ban','fields':{'resource':'payroll','node':'n2'}}]";
+      "'edits':[{'action':'stop','fields':{'resource':'web'}},{'action':'ban','fields':{'resource':'payroll','node':'n2'}}]";
 
   private ConsoleNode site;
   private WebClient root;

@@ -38,8 +38,7 @@ class SiteFormsTest {
       submit(
           root, "set-acl-user", "systole acl user bob shopper", "user", "bob", "role", "shopper");
       site.node.ask(
-          "<change><create section='constraints'><rsc_ticket id='needs' rsc='web'"
-              + " ticket='east'/></create></change>");
+          "<change><create section='constraints'><rsc_ticket id='needs' rsc='web' ticket='east'/></create></change>");
       submit(
           root,
           "update-constraint",

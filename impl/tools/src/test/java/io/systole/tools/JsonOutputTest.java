@@ -73,8 +73,7 @@ final class JsonOutputTest {
   void aboutARunningNode(@TempDir Path folder) throws Exception {
     try (LoneNode node = LoneNode.start(folder)) {
       node.ask(
-          "<change user='anna'><create section='nodes'><node id='1'"
-              + " uname='n1'/></create></change>");
+          "<change user='anna'><create section='nodes'><node id='1' uname='n1'/></create></change>");
       Map<String, String> environment = Map.of("SYSTOLE_CONFIG", node.file().toString());
       assertOutput("status", "\"daemons\":{", json("status", "", environment));
       assertOutput("cib log", "\"user\":\"anna\"", json("cib log", "", environment));

@@ -72,8 +72,7 @@ final class RestrictedCommandsTest {
     Path stop =
         Files.writeString(
             folder.resolve("stop.xml"),
-            "<primitive id='web'><meta_attributes id='m'><nvpair id='n' name='target-role'"
-                + " value='Stopped'/></meta_attributes></primitive>");
+            "<primitive id='web'><meta_attributes id='m'><nvpair id='n' name='target-role' value='Stopped'/></meta_attributes></primitive>");
     Path picture = folder.resolve("plan.svg");
     String _ = run("plan", "--with", stop.toString(), "--picture", picture.toString());
     String svg = Files.readString(picture);

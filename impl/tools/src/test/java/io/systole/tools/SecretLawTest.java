@@ -44,8 +44,7 @@ final class SecretLawTest {
   private static final String WEB =
       "<primitive id='web' class='ocf' provider='heartbeat' type='Dummy'/>";
   private static final String COROSYNC =
-      "totem {\nversion: 2\n}\nnodelist {\nnode {\nname: n1\nnodeid: 1\nring0_addr:"
-          + " 127.0.0.1\n}\n}\n";
+      "totem {\nversion: 2\n}\nnodelist {\nnode {\nname: n1\nnodeid: 1\nring0_addr: 127.0.0.1\n}\n}\n";
 
   @TempDir private static Path folder;
   private static LoneNode node;

@@ -118,8 +118,7 @@ final class MoveTest {
   void aMoveAwayNeverStopsAResource() throws Exception {
     SimulatedCluster cluster =
         SimulatedCluster.running(
-            "<p id='a'/><p id='off'><meta target-role='Stopped'/></p><clone id='c'><p"
-                + " id='b'/></clone>");
+            "<p id='a'/><p id='off'><meta target-role='Stopped'/></p><clone id='c'><p id='b'/></clone>");
     cluster.apply(ResourceControl.moveAway("a", term("1h")));
     cluster.refuses(ResourceControl.moveAway("a", term("1h")), "no other node can run it");
     cluster.refuses(ResourceControl.moveAway("off", term("1h")), "runs nowhere");

@@ -331,16 +331,14 @@ final class StepsOfActionsTest {
   void anIgnoredFailedStopHasToBeCleanedUp() throws Exception {
     SimulatedCluster cluster =
         running(
-            "<p id='a'><meta target-role='Stopped'/><operations><op name='stop' interval='0'"
-                + " on-fail='ignore'/></operations></p>");
+            "<p id='a'><meta target-role='Stopped'/><operations><op name='stop' interval='0' on-fail='ignore'/></operations></p>");
     cluster.interfere(
         new CibEdit.Modify(
             "status",
             Element.of("lrm_resource", "id", "a")
                 .plus(
                     ShortXml.xml(
-                        "<lrm_rsc_op operation='stop' interval='0' op-status='0' rc-code='1'"
-                            + " call-id='9' transition-key='1:1:0:dc'/>")),
+                        "<lrm_rsc_op operation='stop' interval='0' op-status='0' rc-code='1' call-id='9' transition-key='1:1:0:dc'/>")),
             true));
     cluster.refuses(delete("a"), "resource cleanup a");
   }

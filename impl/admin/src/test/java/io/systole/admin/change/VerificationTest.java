@@ -25,8 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class VerificationTest {
 
   private static final String RESOURCES =
-      "<p id='a'/><p id='b'/><group id='g'><p id='c'/><p id='d'/></group><clone id='k'><meta"
-          + " promotable='true'/><p id='e'/></clone>";
+      "<p id='a'/><p id='b'/><group id='g'><p id='c'/><p id='d'/></group><clone id='k'><meta promotable='true'/><p id='e'/></clone>";
 
   @ParameterizedTest
   @CsvSource(

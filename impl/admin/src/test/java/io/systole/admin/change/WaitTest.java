@@ -32,8 +32,7 @@ final class WaitTest {
       running(
           "<p id='db'/><p id='web'/><clone id='k'><p id='c'/></clone>",
           constraints(
-              "<rsc_location rsc='db' node='n2' score='-INFINITY'/><rsc_order first='db'"
-                  + " then='web'/>"));
+              "<rsc_location rsc='db' node='n2' score='-INFINITY'/><rsc_order first='db' then='web'/>"));
 
   @Test
   void theRequestedStateCounts() throws Exception {

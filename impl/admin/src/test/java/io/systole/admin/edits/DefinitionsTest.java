@@ -89,9 +89,7 @@ final class DefinitionsTest {
   void anUpdateIsChecked() throws Exception {
     SimulatedCluster cluster =
         saved(
-            "<group id='g'><p id='a' type='address'><params ip='1'/></p><p id='b'"
-                + " type='address'><params ip='2'/></p></group><p id='c'><params state='1'"
-                + " ip='3'/></p><p id='d'/>");
+            "<group id='g'><p id='a' type='address'><params ip='1'/></p><p id='b' type='address'><params ip='2'/></p></group><p id='c'><params state='1' ip='3'/></p><p id='d'/>");
     cluster.refuses(parameters("a", "ip=2"), "b has the same ip");
     cluster.refuses(parameters("a", "ip="), "is required");
     cluster.refuses(parameters("a", "nic="), "no parameter of a");
@@ -111,9 +109,7 @@ final class DefinitionsTest {
   void anOperationIsChosenByNameRoleAndInterval() throws Exception {
     SimulatedCluster cluster =
         saved(
-            "<p id='a'><operations><op name='monitor' interval='10s' timeout='1s'/><op"
-                + " name='monitor' interval='1min'/><op name='monitor' role='Master'"
-                + " interval='9s'/></operations></p>");
+            "<p id='a'><operations><op name='monitor' interval='10s' timeout='1s'/><op name='monitor' interval='1min'/><op name='monitor' role='Master' interval='9s'/></operations></p>");
     cluster.refuses(change("a", "monitor timeout=2s", "", ""), "There are: monitor interval=10s");
     cluster.refuses(change("a", "", "monitor interval=60", ""), "there already");
     cluster.refuses(change("a", "", "", "monitor role=Promoted interval=3s"), "has no operation");
@@ -124,18 +120,15 @@ final class DefinitionsTest {
             "",
             "monitor interval=60s"));
     cluster.exports(
-        "+plain --op monitor interval=10s --op monitor interval=9s role=Promoted timeout=3s"
-            + " --bare");
+        "+plain --op monitor interval=10s --op monitor interval=9s role=Promoted timeout=3s --bare");
   }
 
   @Test
   void sharedOperationsAreCopied() throws Exception {
     SimulatedCluster cluster =
         saved(
-            "<template id='t'><operations><op name='monitor' interval='7s'/><op name='stop'"
-                + " interval='0'/></operations></template><p id='a' template='t'/><p"
-                + " id='b'><operations id='o'><op name='monitor' interval='8s'/></operations></p><p"
-                + " id='c'><operations id-ref='o'/></p><p id='d'><operations id-ref='o'/></p>");
+            "<template id='t'><operations><op name='monitor' interval='7s'/><op name='stop' interval='0'/></operations></template><p id='a' template='t'/>"
+                + "<p id='b'><operations id='o'><op name='monitor' interval='8s'/></operations></p><p id='c'><operations id-ref='o'/></p><p id='d'><operations id-ref='o'/></p>");
     for (String id : words("a c b")) {
       cluster.apply(change(id, "monitor timeout=3s", "", ""));
     }
@@ -151,8 +144,7 @@ final class DefinitionsTest {
   void aPromotableGroupGetsItsMonitors() throws Exception {
     SimulatedCluster cluster =
         saved(
-            "<group id='g'><p id='a'/><p id='b' type='stateful'><operations><op name='monitor'"
-                + " interval='5s'/><op name='stop' interval='0'/></operations></p></group>");
+            "<group id='g'><p id='a'/><p id='b' type='stateful'><operations><op name='monitor' interval='5s'/><op name='stop' interval='0'/></operations></p></group>");
     cluster.apply(cloning("g", true));
     cluster.exports(
         "+a ocf:test:plain --group",
@@ -169,8 +161,7 @@ final class DefinitionsTest {
       assertThrows(AdminException.class, () -> operations(wrong));
     }
     saved(
-            "<p id='a'><operations><op name='monitor' interval='1' description='a"
-                + " b'/></operations></p>")
+            "<p id='a'><operations><op name='monitor' interval='1' description='a b'/></operations></p>")
         .exports("+cib put resources");
     saved("<p id='a'><params><nvpair name='a=b' value='1'/></params></p>")
         .exports("+cib put resources");
@@ -258,8 +249,7 @@ final class DefinitionsTest {
   void aResourceHasTheAgentOfItsTemplate() throws Exception {
     SimulatedCluster cluster =
         saved(
-            "<template id='t' type='address'><params nic='1'/><operations><op name='monitor'"
-                + " interval='7s'/></operations></template><p id='a' template='t'/>");
+            "<template id='t' type='address'><params nic='1'/><operations><op name='monitor' interval='7s'/></operations></template><p id='a' template='t'/>");
     cluster.apply(parameters("t", "ip=1"));
     cluster.refuses(parameters("a", "fake=1"), "no parameter 'fake'");
     cluster.refuses(parameters("a", "nic="), "no parameter of a");
@@ -273,8 +263,7 @@ final class DefinitionsTest {
   @Test
   void hiddenOperationsAreNotChanged() throws Exception {
     saved(
-            "<p id='a'><operations id-ref='o'/></p><p id='b'><operations id='o'><op name='monitor'"
-                + " interval='8s'/></operations></p>",
+            "<p id='a'><operations id-ref='o'/></p><p id='b'><operations id='o'><op name='monitor' interval='8s'/></operations></p>",
             acls("write a"))
         .asAlice()
         .refuses(new UpdateResource("a", settings("", "", "", "monitor"), true), "cannot see");
@@ -291,8 +280,7 @@ final class DefinitionsTest {
   void aPromotedMonitorComesFromItsOwnAgent() throws Exception {
     SimulatedCluster cluster =
         saved(
-            "<group id='g'><p id='a'/><p id='b' type='leading'><operations><op name='monitor'"
-                + " interval='5s'/></operations></p></group>");
+            "<group id='g'><p id='a'/><p id='b' type='leading'><operations><op name='monitor' interval='5s'/></operations></p></group>");
     cluster.apply(cloning("g", true));
     cluster.exports("+role=Promoted timeout=3s", "+--meta notify=false");
   }

@@ -31,8 +31,7 @@ final class ObjectsTest {
 
   private final SimulatedCluster cluster =
       saved(
-          "<p id='a'/><p id='b'/><p id='c'/><p id='with'/><primitive id='pdu' class='stonith'"
-              + " type='fence_apc'/>");
+          "<p id='a'/><p id='b'/><p id='c'/><p id='with'/><primitive id='pdu' class='stonith' type='fence_apc'/>");
 
   @ParameterizedTest
   @CsvSource(
@@ -170,8 +169,7 @@ final class ObjectsTest {
     cluster.refuses(alert("/a", "", "odd"), "no kind of event");
     cluster.apply(alert("/a", "timeout=1", "fencing"));
     cluster.exports(
-        "+alert create mail /a x=1 --meta timeout=1 --recipient me --recipient=-you --select"
-            + " fencing/");
+        "+alert create mail /a x=1 --meta timeout=1 --recipient me --recipient=-you --select fencing/");
     cluster.apply(new AddElement("tags", ShortXml.xml("<tag id='t'><obj_ref id='mail'/></tag>")));
     DeleteObjects deletion = new DeleteObjects(DeleteObjects.Type.ALERT, words("mail"));
     cluster.apply(deletion);

@@ -66,9 +66,7 @@ final class ReferencesTest {
   void theOtherUsersOfChangedOperationsKeepTheirs() throws Exception {
     SimulatedCluster cluster =
         saved(
-            "<p id='a' type='stateful'><operations id='o'><op name='monitor'"
-                + " interval='5s'/></operations></p><p id='b'><operations id-ref='o'/></p><p"
-                + " id='c'><params id='s'/></p><p id='d'><params id-ref='s'/></p>");
+            "<p id='a' type='stateful'><operations id='o'><op name='monitor' interval='5s'/></operations></p><p id='b'><operations id-ref='o'/></p><p id='c'><params id='s'/></p><p id='d'><params id-ref='s'/></p>");
     cluster.apply(cloning("a", true));
     assertEquals(
         "[monitor interval=5s]",
@@ -92,9 +90,7 @@ final class ReferencesTest {
         saved(
             SHOP.replace("<p id='c'/>", "<p id='c'><operations/></p>"),
             constraints(
-                "<rsc_location id='l' rsc='g' node='n1' score='1'/><rsc_order id='o'><resource_set"
-                    + " id='s'><resource_ref id='c'/></resource_set><resource_set"
-                    + " id='t'><resource_ref id='g'/></resource_set></rsc_order>"));
+                "<rsc_location id='l' rsc='g' node='n1' score='1'/><rsc_order id='o'><resource_set id='s'><resource_ref id='c'/></resource_set><resource_set id='t'><resource_ref id='g'/></resource_set></rsc_order>"));
     cluster.apply(delete("c"));
     assertEquals(
         List.of(true, false, true),
@@ -151,8 +147,7 @@ final class ReferencesTest {
   void aMemberOfAClonedGroupLeavesBoth() throws Exception {
     SimulatedCluster cluster =
         saved(
-            "<clone id='k'><meta priority='1' critical='false'/><group id='g'><meta"
-                + " priority='2'/><params fake=''/><p id='a'/></group></clone>",
+            "<clone id='k'><meta priority='1' critical='false'/><group id='g'><meta priority='2'/><params fake=''/><p id='a'/></group></clone>",
             constraints("<rsc_location id='l' rsc='k' node='n1' score='1'/>"));
     cluster.apply(group("h", "a"));
     assertEquals("critical=false fake= priority=2", cluster.values("a"));
@@ -164,8 +159,7 @@ final class ReferencesTest {
   void anInheritedValueStaysBelowTheRulesOfAMember() throws Exception {
     SimulatedCluster cluster =
         saved(
-            "<group id='g'><params fake='1'/><p id='a'><params score='5'"
-                + " fake='2'>ON_N1</params></p></group>");
+            "<group id='g'><params fake='1'/><p id='a'><params score='5' fake='2'>ON_N1</params></p></group>");
     cluster.apply(new Ungroup("a"));
     assertEquals(
         words("5 4"),
@@ -178,8 +172,7 @@ final class ReferencesTest {
   void aHiddenOptionOrAKnownValueMayBeHandedDown() throws Exception {
     SimulatedCluster cluster =
         saved(
-            "<group id='g'><meta id='m' priority='1'/><params id='s' fake='1'/><p"
-                + " id='a'/></group><p id='c'><params fake='1'/></p>",
+            "<group id='g'><meta id='m' priority='1'/><params id='s' fake='1'/><p id='a'/></group><p id='c'><params fake='1'/></p>",
             acls("read /cib", "deny m", "deny s"));
     cluster.apply(new Ungroup("g"));
     assertEquals("fake=1 priority=1", cluster.values("a"));
@@ -189,8 +182,7 @@ final class ReferencesTest {
   void aSetIsCopiedBesideOneThatIsHidden() throws Exception {
     SimulatedCluster cluster =
         saved(
-            "<p id='a'><params id='s' fake='1'/></p><p id='b'><params id-ref='s'/></p><p"
-                + " id='c'><params state='1'/></p>",
+            "<p id='a'><params id='s' fake='1'/></p><p id='b'><params id-ref='s'/></p><p id='c'><params state='1'/></p>",
             acls("read /cib", "deny c"));
     cluster.apply(delete("a"));
     assertEquals("fake=1", cluster.values("b"));

@@ -79,8 +79,7 @@ final class SettingWriterTest {
   void aStopOverrulesMembersAndTheirTemplates() throws Exception {
     SimulatedCluster cluster =
         running(
-            "<template id='t'><meta target-role='Started'/></template><group id='g'><p id='a'"
-                + " template='t'/><p id='b'/></group><p id='c' template='t'/>");
+            "<template id='t'><meta target-role='Started'/></template><group id='g'><p id='a' template='t'/><p id='b'/></group><p id='c' template='t'/>");
     cluster.apply(role("g", "Stopped"));
     assertEquals(List.of("stop b n1", "stop a n1"), cluster.operations());
     assertEquals(List.of(), cluster.find("b").orElseThrow().children());
@@ -106,8 +105,7 @@ final class SettingWriterTest {
   void aValueThatCannotCountIsRefused() throws Exception {
     saved(
             "",
-            "<crm_config><options id='cib-bootstrap-options'"
-                + " batch-limit='1'>LATER</options></crm_config>")
+            "<crm_config><options id='cib-bootstrap-options' batch-limit='1'>LATER</options></crm_config>")
         .refuses(options("batch-limit=2"), "would overrule");
   }
 
@@ -116,8 +114,7 @@ final class SettingWriterTest {
     SimulatedCluster cluster =
         saved(
             "<p id='a'/><p id='b' type='other'/>",
-            "<rsc_defaults><meta priority='1'><rule score='0'><rsc_expression"
-                + " type='plain'/></rule></meta></rsc_defaults>");
+            "<rsc_defaults><meta priority='1'><rule score='0'><rsc_expression type='plain'/></rule></meta></rsc_defaults>");
     cluster.apply(new SetOptions(SetOptions.Scope.RESOURCE_DEFAULTS, pairs("priority=2"), false));
     assertEquals("priority=1 priority=2", cluster.values("a") + " " + cluster.values("b"));
   }
@@ -127,8 +124,7 @@ final class SettingWriterTest {
     SimulatedCluster cluster =
         saved(
             "<p id='a'><meta id-ref='d'/><params id-ref='s'/></p>",
-            "<rsc_defaults><meta id='d' priority='1'/></rsc_defaults><nodes><node id='1'"
-                + " uname='n1'><params id='s' site='east'/></node></nodes>");
+            "<rsc_defaults><meta id='d' priority='1'/></rsc_defaults><nodes><node id='1' uname='n1'><params id='s' site='east'/></node></nodes>");
     cluster.apply(new SetOptions(SetOptions.Scope.RESOURCE_DEFAULTS, pairs("priority="), false));
     cluster.apply(attributes("n1", "site="));
     assertEquals("priority=1 site=east", cluster.values("a"));
@@ -225,8 +221,7 @@ final class SettingWriterTest {
         saved(
             "<p id='a'>"
                 + sets
-                + "</p><p id='b'><params id-ref='s'/></p><p id='c'><params fake='1'/><params"
-                + " fake='2'/></p>");
+                + "</p><p id='b'><params id-ref='s'/></p><p id='c'><params fake='1'/><params fake='2'/></p>");
     Draft draft = new Draft(before.root(), Optional.empty());
     SettingWriter.replaceParameter(draft, draft.resource("a"), "fake", "lrm://");
     SimulatedCluster after = new SimulatedCluster(draft.cib());
@@ -251,8 +246,7 @@ final class SettingWriterTest {
   void aNewValueGoesIntoTheUsualSet() throws Exception {
     SimulatedCluster cluster =
         saved(
-            "<p id='a'><params id='s' score='1'/><params id='a-instance_attributes'/><params"
-                + " id='t'/></p>");
+            "<p id='a'><params id='s' score='1'/><params id='a-instance_attributes'/><params id='t'/></p>");
     cluster.apply(parameters("a", "fake=1"));
     assertTrue(cluster.find("a-instance_attributes-fake").isPresent());
   }
@@ -283,8 +277,7 @@ final class SettingWriterTest {
     Draft draft =
         new Draft(
             ShortXml.cib(
-                "<p id='a'><params><nvpair id-ref='v' name='fake'/></params></p><p"
-                    + " id='b'><params><nvpair id='v' name='state' value='1'/></params></p>"),
+                "<p id='a'><params><nvpair id-ref='v' name='fake'/></params></p><p id='b'><params><nvpair id='v' name='state' value='1'/></params></p>"),
             Optional.empty());
     SettingWriter.replaceParameter(draft, draft.resource("a"), "fake", "lrm://");
     SimulatedCluster after = new SimulatedCluster(draft.cib());

@@ -37,10 +37,8 @@ final class StructureTest {
   void membersKeepWhatTheyInherited() throws Exception {
     SimulatedCluster cluster =
         running(
-            "<clone id='k'><meta clone-max='1' priority='1'/><group id='g'><meta"
-                + " target-role='Stopped' ordered='true'/><params notify='x' fake='1'/><params"
-                + " state='2'>ON_N1</params><p id='a'><params fake='2'>ON_N1</params></p><p"
-                + " id='b'><params fake='3'/></p></group></clone>");
+            "<clone id='k'><meta clone-max='1' priority='1'/><group id='g'><meta target-role='Stopped' ordered='true'/><params notify='x' fake='1'/><params state='2'>ON_N1</params>"
+                + "<p id='a'><params fake='2'>ON_N1</params></p><p id='b'><params fake='3'/></p></group></clone>");
     cluster.refuses(new Ungroup("a"), "is cloned First run");
     cluster.apply(new Unclone("a"));
     cluster.apply(new Ungroup("g"));
@@ -56,8 +54,7 @@ final class StructureTest {
   void theSettingsOfTheNextGroupCount() throws Exception {
     SimulatedCluster cluster =
         saved(
-            "<group id='g'><meta priority='1' critical='false'/><p id='a'/></group><group"
-                + " id='h'><meta priority='2'/><p id='b'/></group>",
+            "<group id='g'><meta priority='1' critical='false'/><p id='a'/></group><group id='h'><meta priority='2'/><p id='b'/></group>",
             constraints("<rsc_location id='l' rsc='g' node='n1' score='1'/>"));
     cluster.apply(group("h", "a"));
     assertEquals("critical=false priority=2", cluster.values("a"));
@@ -113,8 +110,7 @@ final class StructureTest {
         running(
             "<p id='a'/><p id='b'/>",
             constraints(
-                "<rsc_location id='cli-prefer-a' rsc='b' node='n1' score='INFINITY'/><rsc_location"
-                    + " id='own' rsc='a' node='n1' score='1'/>"));
+                "<rsc_location id='cli-prefer-a' rsc='b' node='n1' score='INFINITY'/><rsc_location id='own' rsc='a' node='n1' score='1'/>"));
     cluster.apply(place(true, "a", "n1"));
     cluster.apply(place(true, "a", "n2"));
     assertEquals("cli-prefer-a-2", cluster.apply(place(false, "a", "n2")).result().constraint());
@@ -135,10 +131,8 @@ final class StructureTest {
     SimulatedCluster cluster =
         saved(
             SHOP
-                + "<p id='in'><meta container='c'/><params container='c'/></p><primitive id='pdu'"
-                + " class='stonith' type='fence_apc'/>",
-            "<tags><tag id='t'><obj_ref id='c'/></tag></tags><fencing-topology><fencing-level"
-                + " target='n1' index='1' devices='pdu,other'/></fencing-topology>");
+                + "<p id='in'><meta container='c'/><params container='c'/></p><primitive id='pdu' class='stonith' type='fence_apc'/>",
+            "<tags><tag id='t'><obj_ref id='c'/></tag></tags><fencing-topology><fencing-level target='n1' index='1' devices='pdu,other'/></fencing-topology>");
     cluster.apply(constraint("order", "c g in", "id=o"));
     cluster.apply(constraint("location", "t n1", ""));
     cluster.apply(rename("c", "d"));
@@ -222,8 +216,7 @@ final class StructureTest {
     SimulatedCluster cluster =
         saved(
             SHOP
-                + "<clone id='k'><p id='d'/></clone><p id='far' provider='pacemaker'"
-                + " type='remote'/>");
+                + "<clone id='k'><p id='d'/></clone><p id='far' provider='pacemaker' type='remote'/>");
     cluster.refuses(cloning("a", false), "part of a group Clone g");
     cluster.refuses(cloning("k", false), "is a clone Change it");
     cluster.refuses(cloning("g", true), "cannot promote");

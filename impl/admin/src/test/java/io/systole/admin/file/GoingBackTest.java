@@ -87,8 +87,7 @@ final class GoingBackTest {
             ShortXml.cib(
                 "<p id='db'/>",
                 constraints(
-                    "<rsc_location rsc='db' node='n1' score='-INFINITY'/><rsc_location rsc='db'"
-                        + " node='n2' score='-INFINITY'/>"))));
+                    "<rsc_location rsc='db' node='n1' score='-INFINITY'/><rsc_location rsc='db' node='n2' score='-INFINITY'/>"))));
     cluster.refuses(good, "db has not recovered");
     assertEquals("", cluster.notices());
     cluster.apply(attributes("n1", "rack=5"));
@@ -179,8 +178,7 @@ final class GoingBackTest {
         ShortXml.cib(
             "<p id='db'/>",
             constraints(
-                "<rsc_location rsc='db'><rule score='1'><expression attribute='db-tested'"
-                    + " operation='defined'/></rule></rsc_location>")),
+                "<rsc_location rsc='db'><rule score='1'><expression attribute='db-tested' operation='defined'/></rule></rsc_location>")),
         "n1",
         name,
         value);

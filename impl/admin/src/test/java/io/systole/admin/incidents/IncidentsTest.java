@@ -146,10 +146,8 @@ final class IncidentsTest {
     assertEquals(List.of(), incidents());
     assertEquals(
         List.of(
-            "1970-01-01T00:00:01.000Z INFO  controller@n3: ann changes the configuration to version"
-                + " 0.5.0",
-            "1970-01-01T00:00:03.000Z INFO  controller@n1: plans: db [after the configuration"
-                + " changed to version 0.5.0]",
+            "1970-01-01T00:00:01.000Z INFO  controller@n3: ann changes the configuration to version 0.5.0",
+            "1970-01-01T00:00:03.000Z INFO  controller@n1: plans: db [after the configuration changed to version 0.5.0]",
             "1970-01-01T00:00:05.000Z INFO  executor@n1: db_stop_0: rc 0, status 0, 1000 ms (ok)",
             "1970-01-01T00:00:06.000Z INFO  controller@n1: n3 left"),
         timeline().lines());

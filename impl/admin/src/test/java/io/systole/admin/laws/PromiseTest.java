@@ -96,8 +96,7 @@ final class PromiseTest {
       String lists = acls("write /cib");
       SimulatedCluster cluster =
           running(
-              "<p id='a'><meta target-role='Stopped'/><operations><op name='stop' interval='0'"
-                  + " on-fail='ignore'/></operations></p>",
+              "<p id='a'><meta target-role='Stopped'/><operations><op name='stop' interval='0' on-fail='ignore'/></operations></p>",
               lists);
       failStop(cluster);
       if (restricted) {
@@ -135,8 +134,7 @@ final class PromiseTest {
   void aHiddenMemberWithItsOwnRoleRefusesTheStopOfItsGroup(String denied) throws Exception {
     SimulatedCluster cluster =
         running(
-                "<group id='g'><p id='a'/><p id='b'><meta id='own'"
-                    + " target-role='Started'/></p></group>",
+                "<group id='g'><p id='a'/><p id='b'><meta id='own' target-role='Started'/></p></group>",
                 acls("write /cib", "deny " + denied))
             .asAlice();
     cluster.refuses(role("g", "Stopped"), "a member overrules target-role of g");
@@ -224,8 +222,7 @@ final class PromiseTest {
             Element.of("lrm_resource", "id", "a")
                 .plus(
                     ShortXml.xml(
-                        "<lrm_rsc_op operation='stop' interval='0' op-status='0' rc-code='1'"
-                            + " call-id='9' transition-key='1:1:0:dc'/>")),
+                        "<lrm_rsc_op operation='stop' interval='0' op-status='0' rc-code='1' call-id='9' transition-key='1:1:0:dc'/>")),
             true));
   }
 }

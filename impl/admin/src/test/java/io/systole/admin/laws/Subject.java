@@ -99,8 +99,7 @@ record Subject(String name, Element cib, Deeds deeds, Random random) {
         new CibEdit.Create(
             "crm_config",
             ShortXml.xml(
-                "<options id='lists'><nvpair id='lists-on' name='enable-acl'"
-                    + " value='true'/></options>")));
+                "<options id='lists'><nvpair id='lists-on' name='enable-acl' value='true'/></options>")));
     Element cib = (random.nextInt(4) > 0 ? cluster.atRest() : cluster).root();
     return Stream.of(
         new Subject(

@@ -43,8 +43,7 @@ final class ForecastTest {
             cib.text()
                 .replace(
                     "</primitive>",
-                    "<instance_attributes id='i'><nvpair id='p' name='port'"
-                        + " value='1'/></instance_attributes></primitive>"));
+                    "<instance_attributes id='i'><nvpair id='p' name='port' value='1'/></instance_attributes></primitive>"));
     assertEquals(List.of(Step.Kind.RESTART), Lists.transform(preview.interruptions(), Step::kind));
     assertEquals(List.of(), preview.dueAnyway());
   }

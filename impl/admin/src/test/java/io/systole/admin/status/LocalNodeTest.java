@@ -33,8 +33,8 @@ final class LocalNodeTest {
     Path file =
         Files.writeString(
             folder.resolve("systole.xml"),
-            "<systole cluster='shop' node='a'><engine type='corosync'"
-                + " corosync-conf='%s'/></systole>".formatted(conf));
+            "<systole cluster='shop' node='a'><engine type='corosync' corosync-conf='%s'/></systole>"
+                .formatted(conf));
     assertEquals(
         new LocalNode.Setup(
             "shop",

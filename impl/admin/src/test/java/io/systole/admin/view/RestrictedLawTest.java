@@ -162,8 +162,7 @@ class RestrictedLawTest {
     assertTrue(reasons.contains("moves to b") && !reasons.matches(".*(favourite|4711).*"), reasons);
     Element forbidden =
         Xml.parse(
-            "<change><delete section='constraints'><rsc_location"
-                + " id='favourite'/></delete></change>");
+            "<change><delete section='constraints'><rsc_location id='favourite'/></delete></change>");
     assertThrows(
         AdminException.class,
         () -> ask(cib, new PlanPreview.PlanQuestion(Optional.of(forbidden), Origin.LIVE)));
@@ -218,8 +217,7 @@ class RestrictedLawTest {
                       one.withoutChildren(first -> first.id().equals("law-all"))
                           .plus(
                               ShortXml.xml(
-                                  "<acl_permission id='c' kind='read'"
-                                      + " xpath='/cib/configuration'/>"))
+                                  "<acl_permission id='c' kind='read' xpath='/cib/configuration'/>"))
                           .plus(
                               ShortXml.xml(
                                   "<acl_permission id='s' kind='read' xpath='/cib/status'/>"));

@@ -31,8 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class PlainReasonsTest {
   private static final Pattern JARGON =
       Pattern.compile(
-          "node availability|INFINITY times|assignment|unrunnable|unmigrateable|^required"
-              + " |#group|wishes|definition change");
+          "node availability|INFINITY times|assignment|unrunnable|unmigrateable|^required |#group|wishes|definition change");
 
   @ParameterizedTest
   @CsvSource(
@@ -62,8 +61,7 @@ final class PlainReasonsTest {
     Element cib =
         ShortXml.cib(
             "<p id='a'/>",
-            "<nodes><node id='1' uname='n1'/><node id='2' uname='n2'/><node id='3'"
-                + " uname='n3'/><node id='4' uname='n4'/></nodes>");
+            "<nodes><node id='1' uname='n1'/><node id='2' uname='n2'/><node id='3' uname='n3'/><node id='4' uname='n4'/></nodes>");
     Element offline = cib.withoutChildren(part -> part.is("status")).plus(Element.of("status"));
     assertEquals(
         "No node can run a: n1 is offline (also 3 other nodes).",

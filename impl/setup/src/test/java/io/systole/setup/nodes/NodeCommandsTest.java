@@ -198,8 +198,7 @@ final class NodeCommandsTest {
     FolderCluster cluster =
         new FolderCluster(
             folder,
-            "<p id='a'/><p id='b'/><p id='far' provider='pacemaker' type='remote'><meta"
-                + " target-role='Stopped'/></p>");
+            "<p id='a'/><p id='b'/><p id='far' provider='pacemaker' type='remote'><meta target-role='Stopped'/></p>");
     refused("is this node", () -> cluster.removal("n1", false));
     refused("no node 'n9'", () -> cluster.removal("n9", false));
     refused("a remote node", () -> cluster.removal("far", false));

@@ -97,8 +97,8 @@ final class NodeGuardsTest {
         .machine("n3")
         .put(
             file,
-            "<systole cluster='shop' node='%s'><engine type='corosync'"
-                + " corosync-conf='/etc/corosync/%s'/></systole>".formatted(node, conf),
+            "<systole cluster='shop' node='%s'><engine type='corosync' corosync-conf='/etc/corosync/%s'/></systole>"
+                .formatted(node, conf),
             "rw-r--r--");
     assertEquals(replaced, cluster.addition(false, false).steps().get(1).details().contains(file));
   }

@@ -102,8 +102,7 @@ final class TakeoverTest {
   @Test
   void theCheckNamesTheOptionWhereChangesWouldWait() throws Exception {
     String cib =
-        "<cib><configuration><crm_config><cluster_property_set id='s'><nvpair id='p'"
-            + " PAIR/></cluster_property_set></crm_config></configuration></cib>";
+        "<cib><configuration><crm_config><cluster_property_set id='s'><nvpair id='p' PAIR/></cluster_property_set></crm_config></configuration></cib>";
     List<Boolean> named = new ArrayList<>();
     for (String pair :
         List.of(

@@ -86,8 +86,7 @@ final class ApplyTest {
     cluster.run(
         "options set --force dc-version=9 last-lrm-refresh=1",
         "node attribute node1 master-web=1001 web-data-status=LATEST",
-        "cib put crm_config '<cluster_property_set id=\"r\"><nvpair id=\"r1\" name=\"REPL_INFO\""
-            + " value=\"node1\"/></cluster_property_set>'",
+        "cib put crm_config '<cluster_property_set id=\"r\"><nvpair id=\"r1\" name=\"REPL_INFO\" value=\"node1\"/></cluster_property_set>'",
         "apply --check " + file);
     edit("east", "west");
     edit("false", "off");

@@ -183,8 +183,7 @@ final class EditCommandsTest {
         "constraint add location t node2",
         "resource delete db");
     assertEquals(
-        "location-web-node1\tlocation web on node1 score=5\norder-power-db-web\torder power then"
-            + " web\n",
+        "location-web-node1\tlocation web on node1 score=5\norder-power-db-web\torder power then web\n",
         cluster.run("constraint list"));
     assertFalse(Files.readString(cluster.file()).contains("<tag"));
   }

@@ -87,8 +87,7 @@ class RehearseCommandTest {
   @Test
   void unfencingIsNoCycle() throws Exception {
     String provides =
-        "<meta_attributes id='u'><nvpair id='v' name='provides'"
-            + " value='unfencing'/></meta_attributes>";
+        "<meta_attributes id='u'><nvpair id='v' name='provides' value='unfencing'/></meta_attributes>";
     Invocation.Answer answer =
         rehearse(
             SOUND.replace("</instance_attributes>", "</instance_attributes>" + provides),
