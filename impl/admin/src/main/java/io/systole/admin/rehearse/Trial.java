@@ -8,7 +8,7 @@ import io.systole.admin.cib.Running;
 import io.systole.admin.failover.Downtimes;
 import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.Surroundings;
-import io.systole.cib.history.DurationSection.Key;
+import io.systole.cib.history.DurationSection;
 import io.systole.cib.options.FailurePolicy;
 import io.systole.kernel.Task;
 import io.systole.scheduler.health.ClusterHealth;
@@ -97,7 +97,8 @@ final class Trial implements Playthrough.Conditions {
             .anyMatch(one ->
                 one.task().equals(task)
                     && one.node().equals(action.attribute("on_node", ""))
-                    && Running.configuredId(one.resource()).equals(Key.of(action).resource()));
+                    && Running.configuredId(one.resource())
+                        .equals(DurationSection.Key.of(action).resource()));
     if (!fails) {
       return once;
     }

@@ -115,7 +115,7 @@ public final class ResourceCommands {
       lines.add(
           "cleared " + cleaned.attributes() + " failure attributes of " + arguments.getFirst());
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static Command restart() {
