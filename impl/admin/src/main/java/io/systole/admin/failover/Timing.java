@@ -34,7 +34,7 @@ public final class Timing implements Playthrough.Conditions {
   private final ClusterState cluster;
   private final Supplier<Equipment> equipment;
   private final ImmutableMap<String, DurationSection> byNode;
-  private final Map<DurationSection.Key, Long> anywhere = new HashMap<>();
+  private final Map<DurationSection.CallKind, Long> anywhere = new HashMap<>();
   private final Map<String, Integer> places = new HashMap<>();
 
   /** By resource, operation and node, the time for which an operation has been running. */
@@ -50,7 +50,7 @@ public final class Timing implements Playthrough.Conditions {
     equipment = Suppliers.memoize(() -> new Equipment(cluster));
     byNode = DurationSection.all(cluster.cib());
     byNode.values().forEach(one -> one.millis().forEach(this::longest));
-    Map<DurationSection.Key, Long> recorded = ImmutableMap.copyOf(anywhere);
+    Map<DurationSection.CallKind, Long> recorded = ImmutableMap.copyOf(anywhere);
     NodeState.all(cluster.cib()).forEach(state -> readHistory(state.element()));
     anywhere.putAll(recorded);
     for (RunningOperation one : running) {
@@ -85,7 +85,7 @@ public final class Timing implements Playthrough.Conditions {
     if (!action.is("rsc_op")) {
       return fencing(action, node);
     }
-    DurationSection.Key task = DurationSection.Key.of(action);
+    DurationSection.CallKind task = DurationSection.CallKind.of(action);
     Optional<Long> measured = measured(task, action.attribute("router_node", node));
     long done = elapsedMillis.getOrDefault(List.of(task.resource(), task.action(), node), 0L);
     return new Playthrough.Took(
@@ -94,15 +94,15 @@ public final class Timing implements Playthrough.Conditions {
 
   /** Whether an operation takes clearly longer than expected, so that its end is unknown. */
   public boolean isOverdue(RunningOperation running) {
-    DurationSection.Key task =
-        new DurationSection.Key(
+    DurationSection.CallKind task =
+        new DurationSection.CallKind(
             Running.configuredId(running.resource()),
             running.notification().orElse(running.operation()));
     return Estimate.isOverdue(
         running.elapsedSeconds() * 1000, measured(task, running.node()).orElse(OPERATION_MILLIS));
   }
 
-  private Optional<Long> measured(DurationSection.Key task, String node) {
+  private Optional<Long> measured(DurationSection.CallKind task, String node) {
     return Optional.ofNullable(byNode.get(node))
         .map(own -> own.millis().get(task))
         .or(() -> Optional.ofNullable(anywhere.get(task)));
@@ -121,8 +121,8 @@ public final class Timing implements Playthrough.Conditions {
             .orElse(Duration.ZERO)
             .plusSeconds(Values.integer(meta.attribute("CRM_meta_priority_fencing_delay"), 0));
     return new Playthrough.Took(
-        delay.toMillis() + anywhere.getOrDefault(DurationSection.Key.FENCING, FENCING_MILLIS),
-        anywhere.containsKey(DurationSection.Key.FENCING));
+        delay.toMillis() + anywhere.getOrDefault(DurationSection.CallKind.FENCING, FENCING_MILLIS),
+        anywhere.containsKey(DurationSection.CallKind.FENCING));
   }
 
   private void readHistory(Element state) {
@@ -139,13 +139,13 @@ public final class Timing implements Playthrough.Conditions {
         long millis = Values.leadingNumber(entry.attribute("exec-time", "")).orElse(0);
         if (millis > 0 && millis <= Integer.MAX_VALUE && !entry.id().endsWith("_last_failure_0")) {
           String id = Running.configuredId(resource.id());
-          longest(new DurationSection.Key(id, entry.attribute("operation", "")), millis);
+          longest(new DurationSection.CallKind(id, entry.attribute("operation", "")), millis);
         }
       }
     }
   }
 
-  private void longest(DurationSection.Key task, long millis) {
+  private void longest(DurationSection.CallKind task, long millis) {
     anywhere.merge(task, millis, Math::max);
   }
 }

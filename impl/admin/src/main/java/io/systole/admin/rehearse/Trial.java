@@ -98,7 +98,7 @@ final class Trial implements Playthrough.Conditions {
                 one.task().equals(task)
                     && one.node().equals(action.attribute("on_node", ""))
                     && Running.configuredId(one.resource())
-                        .equals(DurationSection.Key.of(action).resource()));
+                        .equals(DurationSection.CallKind.of(action).resource()));
     if (!fails) {
       return once;
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param devices the last use of each fence device for a fencing from this node
  */
 public record DurationSection(
-    String node, ImmutableMap<Key, Long> millis, ImmutableMap<String, Use> devices) {
+    String node, ImmutableMap<CallKind, Long> millis, ImmutableMap<String, Use> devices) {
   private static final String ELEMENT = "durations";
   private static final String ID_PREFIX = "durations-";
 
@@ -30,19 +30,19 @@ public record DurationSection(
    * @param resource the resource's id in the configuration; empty for a fencing
    * @param action the task, such as {@code start} or {@code pre-promote}
    */
-  public record Key(String resource, String action) {
+  public record CallKind(String resource, String action) {
     /** A fencing, without the configured delays. */
-    public static final Key FENCING = new Key("", "fence");
+    public static final CallKind FENCING = new CallKind("", "fence");
 
-    private static final Comparator<Key> ORDER =
-        Comparator.comparing(Key::resource).thenComparing(Key::action);
+    private static final Comparator<CallKind> ORDER =
+        Comparator.comparing(CallKind::resource).thenComparing(CallKind::action);
 
     /** The key of a graph's {@code <rsc_op>}. */
-    public static Key of(Element order) {
+    public static CallKind of(Element order) {
       String id = order.child("primitive").map(Element::id).orElse("");
       String operation = order.attribute("operation", "");
       Element meta = order.child("attributes").orElse(order);
-      return new Key(
+      return new CallKind(
           id.replaceFirst(":\\d+$", ""),
           Task.of(operation) == Task.NOTIFY
               ? meta.attribute("CRM_meta_notify_type", "")
@@ -84,7 +84,7 @@ public record DurationSection(
   public CibEdit storedIn(Element cib) {
     Element.Builder section = Element.builder(ELEMENT).attribute("id", ID_PREFIX + node);
     millis.entrySet().stream()
-        .sorted(Map.Entry.comparingByKey(Key.ORDER))
+        .sorted(Map.Entry.comparingByKey(CallKind.ORDER))
         .forEach(one ->
             section.child(
                 Element.of("took", "resource", one.getKey().resource)
@@ -103,9 +103,9 @@ public record DurationSection(
   }
 
   private static DurationSection read(Element section) {
-    Map<Key, Long> millis = new LinkedHashMap<>();
+    Map<CallKind, Long> millis = new LinkedHashMap<>();
     for (Element one : section.children("took")) {
-      Key task = new Key(one.attribute("resource", ""), one.attribute("action", ""));
+      CallKind task = new CallKind(one.attribute("resource", ""), one.attribute("action", ""));
       Optional.ofNullable(Longs.tryParse(one.attribute("millis", "")))
           .filter(took -> took >= 0 && took <= Integer.MAX_VALUE)
           .ifPresent(took -> millis.put(task, took));

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.edit.CibEdit;
-import io.systole.cib.history.DurationSection.Key;
+import io.systole.cib.history.DurationSection.CallKind;
 import io.systole.cib.history.DurationSection.Use;
 import io.systole.xml.Element;
 import java.util.List;
@@ -16,7 +16,7 @@ final class DurationSectionTest {
     DurationSection section =
         new DurationSection(
             "n1",
-            ImmutableMap.of(new Key("a", "pre-start"), 1L, new Key("a-pre", "start"), 2L),
+            ImmutableMap.of(new CallKind("a", "pre-start"), 1L, new CallKind("a-pre", "start"), 2L),
             ImmutableMap.of("p", new Use(1, true), "q", new Use(2, false)));
     CibEdit.Create edit = (CibEdit.Create) section.storedIn(Element.of("cib"));
     assertEquals(

@@ -12,7 +12,7 @@ import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEditCodec;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.DurationSection;
-import io.systole.cib.history.DurationSection.Key;
+import io.systole.cib.history.DurationSection.CallKind;
 import io.systole.cib.history.DurationSection.Use;
 import io.systole.cib.resources.GuestConnections;
 import io.systole.daemons.runtime.EventLoop;
@@ -55,7 +55,7 @@ final class DurationKeeper implements AutoCloseable {
   /** The running calls, by transition key or by the target of a fencing. */
   private final Map<Object, Begun> open = new LinkedHashMap<>();
 
-  private final Map<Key, Long> measured = new HashMap<>();
+  private final Map<CallKind, Long> measured = new HashMap<>();
   private final Map<String, Use> devices = new HashMap<>();
 
   /** Deleted resources that the stored section still names. A new resource may reuse the id. */
@@ -71,7 +71,7 @@ final class DurationKeeper implements AutoCloseable {
   /** The time of the CIB's last change, for evaluating its rules. */
   private long cibSeconds;
 
-  private record Begun(Key task, Duration at) {}
+  private record Begun(CallKind task, Duration at) {}
 
   private record Fenced(NodeName target, Duration took) {}
 
@@ -83,11 +83,11 @@ final class DurationKeeper implements AutoCloseable {
   void performed(ControllerEffect effect) {
     switch (effect) {
       case ControllerEffect.Execute order ->
-          begin(order.key(), Key.of(order.operation()), Duration.ZERO);
+          begin(order.key(), CallKind.of(order.operation()), Duration.ZERO);
       case ControllerEffect.Fence fence when !fence.action().equals("on") -> {
         // A plan may take over an early fencing. The earlier start time then counts.
         if (!open.containsKey(fence.target())) {
-          begin(fence.target(), Key.FENCING, fence.delay());
+          begin(fence.target(), CallKind.FENCING, fence.delay());
         }
       }
       case ControllerEffect.FenceEarly early -> performed(early.fence());
@@ -137,7 +137,7 @@ final class DurationKeeper implements AutoCloseable {
   }
 
   /** Starts to time a call. Monitors are skipped: the histories have their durations. */
-  private void begin(Object key, Key task, Duration delay) {
+  private void begin(Object key, CallKind task, Duration delay) {
     if (Task.of(task.action()) != Task.MONITOR) {
       open.put(key, new Begun(task, context.platform().elapsed().plus(delay)));
     }
@@ -175,12 +175,12 @@ final class DurationKeeper implements AutoCloseable {
   }
 
   private void store() {
-    fenced.ifPresent(one -> measured.put(Key.FENCING, withoutDelay(one)));
+    fenced.ifPresent(one -> measured.put(CallKind.FENCING, withoutDelay(one)));
     fenced = Optional.empty();
     forgetDeleted();
     Set<String> gone = Set.copyOf(deleted);
     DurationSection stored = stored();
-    Map<Key, Long> millis =
+    Map<CallKind, Long> millis =
         Maps.filterKeys(stored.millis(), task -> !gone.contains(task.resource()));
     ImmutableMap<String, Use> uses =
         merged(Maps.filterKeys(stored.devices(), id -> !gone.contains(id)), devices);
@@ -209,7 +209,7 @@ final class DurationKeeper implements AutoCloseable {
     DurationSection stored = stored();
     Set<String> named =
         Stream.concat(
-                stored.millis().keySet().stream().map(Key::resource),
+                stored.millis().keySet().stream().map(CallKind::resource),
                 stored.devices().keySet().stream())
             .collect(Collectors.toSet());
     deleted.retainAll(named);
@@ -241,12 +241,12 @@ final class DurationKeeper implements AutoCloseable {
 
   /** Whether the id is configured. The id of a bundle's part is the bundle's id plus a suffix. */
   private static boolean isConfigured(String id, Set<String> primitives, Set<String> bundles) {
-    return id.equals(Key.FENCING.resource())
+    return id.equals(CallKind.FENCING.resource())
         || primitives.contains(id)
         || bundles.contains(id.replaceFirst("-((docker|podman|rkt)-\\d+|\\d+|ip-.*)$", ""));
   }
 
-  private static boolean differs(Map.Entry<Key, Long> one, Map<Key, Long> stored) {
+  private static boolean differs(Map.Entry<CallKind, Long> one, Map<CallKind, Long> stored) {
     Long old = stored.get(one.getKey());
     return old == null || Math.abs(one.getValue() - old) > Math.max(LEAST_CHANGE_MILLIS, old / 10);
   }
