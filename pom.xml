@@ -6,7 +6,7 @@
 
   <groupId>io.systole</groupId>
   <artifactId>systole</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Systole</name>
   <description>A cluster resource manager whose core is proven rather than hoped for</description>

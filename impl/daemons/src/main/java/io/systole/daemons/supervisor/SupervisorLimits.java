@@ -1,6 +1,5 @@
 package io.systole.daemons.supervisor;
 
-import io.systole.node.config.NodeConfiguration.Supervision;
 import java.util.Optional;
 
 /**
@@ -55,25 +54,6 @@ public record SupervisorLimits(
 
   /** How long after giving up a node may rejoin, so that the peers can fence and recover. */
   static final long RETURN_AFTER = 240_000;
-
-  /**
-   * The limits of a node.
-   *
-   * @param restarted whether a service manager starts another supervisor when this one fails
-   */
-  public static SupervisorLimits of(Supervision configured, boolean restarted) {
-    // With a watchdog, the supervisor does not return: its end leads to a reset of the node.
-    boolean wouldReturn = restarted && configured.watchdog().isEmpty();
-    return new SupervisorLimits(
-        configured.pingInterval().toMillis(),
-        configured.pingTimeout().toMillis(),
-        configured.startTimeout().toMillis(),
-        configured.stopTimeout().toMillis(),
-        configured.shutdownEscalation().toMillis(),
-        configured.restartsPerMinute(),
-        configured.watchdog().map(watchdog -> watchdog.timeout().toMillis()).orElse(0L),
-        wouldReturn ? STAY_AWAY : 0);
-  }
 
   /** The interval between checks of the roles, unless all is calm. Timeouts end at a check. */
   long tick() {

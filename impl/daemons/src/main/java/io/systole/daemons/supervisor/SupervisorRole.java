@@ -14,6 +14,7 @@ import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Runner;
+import io.systole.node.config.NodeConfiguration.Supervision;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -74,7 +75,7 @@ public final class SupervisorRole implements Role {
   public void start(RoleContext context) throws RoleException {
     NodeHost host = hosts.apply(context);
     SupervisorLimits limits =
-        SupervisorLimits.of(context.configuration().supervision(), host.hasServiceManager());
+        limits(context.configuration().supervision(), host.hasServiceManager());
     begun =
         new Begun(
             context,
@@ -424,5 +425,24 @@ public final class SupervisorRole implements Role {
       }
       planLook();
     }
+  }
+
+  /**
+   * The limits of a node.
+   *
+   * @param restarted whether a service manager starts another supervisor when this one fails
+   */
+  static SupervisorLimits limits(Supervision configured, boolean restarted) {
+    // With a watchdog, the supervisor does not return: its end leads to a reset of the node.
+    boolean wouldReturn = restarted && configured.watchdog().isEmpty();
+    return new SupervisorLimits(
+        configured.pingInterval().toMillis(),
+        configured.pingTimeout().toMillis(),
+        configured.startTimeout().toMillis(),
+        configured.stopTimeout().toMillis(),
+        configured.shutdownEscalation().toMillis(),
+        configured.restartsPerMinute(),
+        configured.watchdog().map(watchdog -> watchdog.timeout().toMillis()).orElse(0L),
+        wouldReturn ? SupervisorLimits.STAY_AWAY : 0);
   }
 }

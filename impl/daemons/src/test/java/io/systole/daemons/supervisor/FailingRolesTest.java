@@ -118,7 +118,7 @@ class FailingRolesTest extends SupervisorSteps {
   }
 
   private void startAllUnderSystemd() {
-    SupervisorLimits limits = SupervisorLimits.of(Supervision.DEFAULT, true);
+    SupervisorLimits limits = SupervisorRole.limits(Supervision.DEFAULT, true);
     state = SupervisorState.initial(limits, "b1", ImmutableList.of("cib", "controller"));
     startAll();
   }
