@@ -21,7 +21,7 @@ final class UpdateCommand implements Command {
             "Each node is drained, stopped, updated, started and put back into"
                 + " service. The command stops at the first problem; run it again to"
                 + " continue. It needs ssh to the other nodes as root.")
-        .example("--with systole_0.2.0_amd64.deb", "updates the cluster")
+        .example("--with systole_0.3.0_amd64.deb", "updates the cluster")
         .value("with", "PACKAGE", "The .deb or .rpm file.")
         .option(Procedures.timeout())
         .option(Procedures.dryRun())
