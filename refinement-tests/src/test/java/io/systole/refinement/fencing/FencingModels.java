@@ -111,7 +111,7 @@ public final class FencingModels {
   }
 
   private static Model storage() {
-    FenceDevice storageSwitch = device(attempts(1, OFF, ON), 3).notRestoring();
+    FenceDevice storageSwitch = device(attempts(1, OFF, ON), 3).withRestores(false);
     return new Model(
             devices(one("1", PLAIN), one("2", storageSwitch)), devices(one("3", storageSwitch)))
         .supplies(3, ImmutableSet.of("1"))
@@ -184,7 +184,7 @@ public final class FencingModels {
    */
   static FencingModel large() {
     FenceDevice asks = hosts(PLAIN, HostCheck.DYNAMIC_LIST);
-    FenceDevice slow = delay(device(attempts(2, OFF, ON), 1, 3, 4), 0, 1).notRestoring();
+    FenceDevice slow = delay(device(attempts(2, OFF, ON), 1, 3, 4), 0, 1).withRestores(false);
     return new Model(
             devices(one("1", delay(device(attempts(2, OFF, ON), 3, 4), 1, 1)), one("2", asks)),
             devices(one("1", PLAIN.verified(true)), one("3", device(attempts(1, REBOOT), 2, 3))),

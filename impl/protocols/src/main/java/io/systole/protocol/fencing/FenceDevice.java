@@ -111,11 +111,6 @@ public record FenceDevice(
     return withActions(left.buildOrThrow());
   }
 
-  /** This device as one that cuts storage or network, and not power. */
-  public FenceDevice notRestoring() {
-    return withRestores(false);
-  }
-
   /** Whether it can do {@code action}. A device that cannot reboot a node turns it off. */
   public boolean can(FencingAction action) {
     return actions.containsKey(action)

@@ -114,7 +114,7 @@ class DeviceChoiceTest {
   @Test
   void storageSwitchOffersOnOnlyWhereOnIsAskedFor() {
     FenceDevice san =
-        FenceDevice.simple("san", N3).only(FencingAction.OFF, FencingAction.ON).notRestoring();
+        FenceDevice.simple("san", N3).only(FencingAction.OFF, FencingAction.ON).withRestores(false);
     assertEquals(
         ImmutableSortedSet.of(FencingAction.OFF),
         OneFencer.offer(san, FencingAction.REBOOT).budgets().keySet());

@@ -62,7 +62,9 @@ class FencingTranscriptTest {
   @Test
   void storageSwitchesStayOff() throws IOException {
     FenceDevice san =
-        FenceDevice.simple("san", LOST).only(FencingAction.OFF, FencingAction.ON).notRestoring();
+        FenceDevice.simple("san", LOST)
+            .only(FencingAction.OFF, FencingAction.ON)
+            .withRestores(false);
     startWithLevel(FenceDevice.simple("pdu", LOST), san);
     ask(N1, LOST, FencingAction.REBOOT);
     cluster.settle(FencingCluster.Agents.SUCCEED);
