@@ -12,11 +12,11 @@ import java.util.OptionalInt;
 import org.apache.commons.cli.CommandLine;
 
 /**
- * The calls that a daemon may run for their caller. They end by themselves, talk only to the node's
- * daemons, and use nothing of the caller's process: no file, standard input or terminal.
+ * The commands that a daemon may run on behalf of their caller. They end by themselves, connect
+ * only to the node's daemons, and need no file, standard input or terminal of the caller.
  */
 public final class BriefCommands implements HostedCommands {
-  /** Commands that are brief whatever they are asked. */
+  /** Commands that a daemon may run regardless of the operation. */
   private static final ImmutableSet<String> COMMANDS =
       ImmutableSet.of(
           "attrd_updater",
@@ -29,7 +29,7 @@ public final class BriefCommands implements HostedCommands {
           "crm_ticket",
           "crmadmin");
 
-  /** Commands that are brief with one of these options. */
+  /** Commands that a daemon may run only with one of the listed options. */
   private static final ImmutableMap<String, ImmutableSet<String>> OPERATIONS =
       ImmutableMap.of(
           "crm_mon",
@@ -76,7 +76,7 @@ public final class BriefCommands implements HostedCommands {
             name ->
                 environment.getOrDefault(
                     name.equals(CibAccess.FILE_VARIABLE) ? COPY_OF_CIB_FILE : name, ""));
-    // Any other command could change the copy, and not the caller's file.
+    // Any command but crm_mon could change the copy of the CIB instead of the caller's file.
     if (environment.containsKey(COPY_OF_CIB_FILE) && !arguments.getFirst().equals("crm_mon")) {
       return OptionalInt.empty();
     }
@@ -99,7 +99,10 @@ public final class BriefCommands implements HostedCommands {
             || hasAny(line, OPERATIONS.getOrDefault(command, ImmutableSet.of())));
   }
 
-  /** The relay may have made one from a file. Only the original arguments show that conflict. */
+  /**
+   * Whether {@code --xml-text} is repeated. The relay may have turned a file into that option, and
+   * only the original arguments show the conflict.
+   */
   private static boolean hasTwoDocuments(CommandLine line) {
     return line.hasOption("xml-text") && line.getOptionValues("xml-text").length > 1;
   }

@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Uses a node that was started for it: what tools and daemons load then goes into archives of
- * classes, from which they start faster.
+ * Runs typical commands against a temporary node. The classes that tools and daemons load meanwhile
+ * go into class archives, which speed up their start.
  */
 public final class ClassArchiveTraining {
 
-  /** The slowest machines gain most from archives. The wait also ends with the node's process. */
+  /** The longest wait for the node. It is long, since slow machines gain most from archives. */
   private static final Duration LONGEST = Duration.ofMinutes(15);
 
   private static final Duration RETRY = Duration.ofMillis(200);
@@ -76,7 +76,7 @@ public final class ClassArchiveTraining {
           ImmutableList.of("stonith_admin", "--reboot", "nobody"),
           ImmutableList.of("stonith_admin", "--history", "*"));
 
-  /** A node on Corosync reads who its peers are in a file of this kind. */
+  /** A sample corosync.conf, from which a node on Corosync reads its peers. */
   private static final String COROSYNC =
       """
       totem {
@@ -96,8 +96,7 @@ public final class ClassArchiveTraining {
   /**
    * Runs the commands.
    *
-   * @param arguments the configuration of a node that is alone and may be changed, and the id of
-   *     its process
+   * @param arguments the configuration file of a disposable single node, and the node's process id
    */
   public static void main(String[] arguments) throws CorosyncConf.MalformedException, IOException {
     // Load the classes that a command needs on a node with Corosync, and to detect a terminal.
@@ -143,7 +142,7 @@ public final class ClassArchiveTraining {
             == ExitCode.OK;
   }
 
-  /** The CIB of a file is also checked by the schema. */
+  /** Simulates from a file, which also runs the validation against the schema. */
   private static ExitCode simulate(Terminal terminal, String config) throws IOException {
     Path file = Path.of(config).resolveSibling("simulated.xml");
     try (PrintStream saved = new PrintStream(file.toFile(), StandardCharsets.UTF_8)) {

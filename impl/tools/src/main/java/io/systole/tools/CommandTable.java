@@ -64,11 +64,11 @@ import java.util.ServiceLoader;
 import java.util.function.Supplier;
 
 /**
- * All commands by their words: those of this module, and those that other modules provide as
- * services of the type {@link Command}.
+ * All commands by name: this module's commands, and those that other modules provide as services of
+ * the type {@link Command}.
  *
- * <p>To look for services opens every jar of the class path. It is done only for a word that this
- * module does not know, and to list all commands, so that no other command starts later for it.
+ * <p>The search for services opens every jar of the class path, which delays the start. So it is
+ * done only for a name that this module does not know, and to list all commands.
  */
 final class CommandTable {
 
@@ -137,9 +137,9 @@ final class CommandTable {
   }
 
   /**
-   * A table of commands.
+   * Creates a table of commands.
    *
-   * @param others asked at most once, and only if {@code own} are not enough
+   * @param others supplies further commands; called at most once, if {@code own} is not enough
    */
   static CommandTable of(Iterable<Command> own, Supplier<? extends Iterable<Command>> others) {
     return new CommandTable(byWords(own), others);
@@ -157,13 +157,13 @@ final class CommandTable {
   }
 
   /**
-   * A command with what follows its words.
+   * A command that was found on a command line.
    *
-   * @param rest the arguments and options
+   * @param rest the arguments and options after the command's name
    */
   record Match(Command command, List<String> rest) {}
 
-  /** The command that {@code args} begin with, the longest name first. */
+  /** The command that {@code args} begin with. The longest name wins. */
   Optional<Match> match(List<String> args) {
     return match(own, args).or(() -> match(commands(), args));
   }
@@ -179,7 +179,7 @@ final class CommandTable {
     return Optional.empty();
   }
 
-  /** The commands whose first of two words is {@code word}. */
+  /** The commands whose two-word name begins with {@code word}. */
   ImmutableList<Command> group(String word) {
     return commands().values().stream()
         .filter(command -> command.usage().words().startsWith(word + " "))
@@ -217,7 +217,7 @@ final class CommandTable {
     };
   }
 
-  /** People leave out the first word, as in {@code systole switchover}. */
+  /** Suggests commands, also if the first word was left out: {@code systole switchover}. */
   private String suggestion(String word) {
     List<String> ending =
         commands().keySet().stream().filter(words -> words.endsWith(" " + word)).toList();

@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
-/** Shell completion, made from the commands' own tables. */
+/** Generates the shell completion from the usage of each command. */
 final class Completion {
 
   /**
-   * Names come from the CIB, so they never pass through the shell's expansions. Each list starts a
-   * JVM, so the next kind is asked only if no name fits. Fence devices come last too.
+   * Bash functions that complete names from the CIB, without shell expansion. Each list starts a
+   * JVM, so the next kind is listed only if no name matches. Fence devices are the last resort.
    */
   private static final String NAMES =
       """
@@ -78,7 +78,7 @@ final class Completion {
     out.append("  case \"${COMP_WORDS[*]:1:COMP_CWORD-1}\" in\n");
     next.forEach((words, choices) ->
         choice("\"" + words + "\" | \"" + ("help " + words).strip() + "\"", choices, out));
-    // A pattern also matches the longer names, such as fence-test for fence.
+    // Longer names come first, since the pattern for fence also matches fence-test.
     for (Command command : table.commands().descendingMap().values()) {
       Options options = Systole.optionsOf(command);
       out.append(
@@ -106,7 +106,7 @@ final class Completion {
     out.append(String.join(" ", choices)).append("\" ;;\n");
   }
 
-  /** For each argument the kinds of its names, as a word of the shell. */
+  /** One quoted shell word per argument, with the kinds of names that complete it. */
   private static String kinds(Command command) {
     List<String> places =
         switch (command.usage().words()) {

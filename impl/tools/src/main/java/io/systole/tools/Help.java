@@ -9,13 +9,13 @@ import java.util.Collection;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
-/** Help as text, made from the commands' own tables. */
+/** Generates the help texts from the usage of each command. */
 final class Help {
 
   private static final int LEFT = 30;
   private static final int WIDTH = 96;
 
-  /** A command that does something else without one of its arguments has a line for each form. */
+  /** An extra line of help for commands that act differently without an argument. */
   private static final ImmutableMap<String, ShortForm> SHORT_FORMS =
       ImmutableMap.of(
           "resource move",
@@ -23,7 +23,7 @@ final class Help {
           "resource cleanup",
           new ShortForm("", "Forget the failures of all resources", "RESOURCE [NODE]"));
 
-  /** The words that are no commands of the table. */
+  /** The summaries of the built-in commands, which are not in the command table. */
   static final ImmutableMap<String, String> BUILT_IN =
       ImmutableMap.of(
           "completion", "Print completion for bash: . <(systole completion)",
@@ -79,7 +79,7 @@ final class Help {
     return out.toString();
   }
 
-  /** The help of a command that goes by a name of its own. */
+  /** The help of a command with its own program name, such as {@code crm_mon}. */
   static String ofProgram(String name, String summary, Options options) {
     StringBuilder out = new StringBuilder();
     out.append("usage: ").append(name).append(" OPTION...\n\n").append(summary).append("\n\n");

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
-/** Writes the manual pages and the completion, made from the commands' own tables, to a folder. */
+/** Generates the manual pages and the shell completion from the usage of each command. */
 public final class ManPages {
 
   private static final String MANUAL = ".PP\nThe manual is in /usr/share/doc/systole.\n";
 
-  /** The statuses with which most commands can end, and those that changes add. */
+  /** The exit statuses of most commands. {@code OF_CHANGES} adds those of changes. */
   private static final ImmutableList<ExitCode> OF_ALL =
       ImmutableList.of(
           ExitCode.OK,
@@ -111,7 +111,7 @@ public final class ManPages {
     }
   }
 
-  /** The commands of the same first word, or else those of the same task. */
+  /** Writes SEE ALSO: the commands with the same first word, or else the same topic. */
   private static void references(Command command, CommandTable table, StringBuilder out) {
     List<Command> related = table.group(Systole.split(command.usage().words()).getFirst());
     out.append(".SH SEE ALSO\n");
@@ -157,7 +157,7 @@ public final class ManPages {
     return out.append(".SH SEE ALSO\n.BR systole (1)\n").toString();
   }
 
-  /** The table of what a CIB may set. */
+  /** The manual page of the options that a CIB may set. */
   private static String cibOptions() {
     StringBuilder out =
         head("systole-cib-options", 7, "what a configuration may set, with defaults");
@@ -207,7 +207,7 @@ public final class ManPages {
     }
   }
 
-  /** Text as troff takes it: no line begins a request, and a dash is a dash. */
+  /** Escapes backslashes, dashes and a leading control character for troff. */
   private static String text(String plain) {
     String escaped = plain.replace("\\", "\\e").replace("-", "\\-");
     return escaped.startsWith(".") || escaped.startsWith("'") ? "\\&" + escaped : escaped;

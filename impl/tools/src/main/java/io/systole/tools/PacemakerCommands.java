@@ -52,7 +52,7 @@ import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 import org.apache.commons.cli.ParseException;
 
-/** The program behind Pacemaker's command names: its first argument is the name. */
+/** The entry point of all Pacemaker commands. The first argument is the command's name. */
 public final class PacemakerCommands {
 
   private final ImmutableSortedMap<String, PacemakerCommand> commands;
@@ -74,7 +74,6 @@ public final class PacemakerCommands {
     ProcessExit.with(args.length > 0 ? args[0] : "systole", code);
   }
 
-  /** All of them. */
   public static ImmutableList<PacemakerCommand> all() {
     return ImmutableList.of(
         new MonitorTool(),
@@ -184,7 +183,7 @@ public final class PacemakerCommands {
     }
   }
 
-  /** The options of a call; empty if {@link #run} would report a mistake in them. */
+  /** Parses a command line. The result is empty if {@link #run} would reject it. */
   Optional<CommandLine> read(List<String> args) {
     PacemakerCommand command = args.isEmpty() ? null : commands.get(args.getFirst());
     try {

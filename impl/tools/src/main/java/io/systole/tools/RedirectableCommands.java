@@ -3,12 +3,12 @@ package io.systole.tools;
 import com.google.common.collect.ImmutableSet;
 
 /**
- * The commands that may run while the environment names a shadow copy, a file or a server. Every
- * other command is refused then, so a new one cannot change the running cluster by mistake.
+ * The commands that may run while the environment points to a shadow copy, a file or a server.
+ * Every other command is refused then, so a new command cannot change the live cluster by mistake.
  */
 final class RedirectableCommands {
 
-  /** They read and change the CIB through {@link io.systole.admin.access.CibAccess} alone. */
+  /** Commands that reach the CIB only through {@link io.systole.admin.access.CibAccess}. */
   static final ImmutableSet<String> ON_ANY_CIB =
       ImmutableSet.of(
           "acl delete",
@@ -80,7 +80,7 @@ final class RedirectableCommands {
           "ticket standby",
           "why");
 
-  /** They use neither the CIB of a cluster nor its nodes and resources. */
+  /** Commands that use neither the CIB of a cluster nor its nodes and resources. */
   static final ImmutableSet<String> WITHOUT_CIB =
       ImmutableSet.of(
           "agent list",

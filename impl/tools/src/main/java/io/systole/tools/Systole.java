@@ -50,7 +50,7 @@ public final class Systole {
     ProcessExit.with("systole", code);
   }
 
-  /** Shows the status and the help, for the archive of classes that is made meanwhile. */
+  /** Runs {@code help} and {@code status}, so that their classes enter the class archive. */
   static ExitCode rehearse(Terminal terminal, String config) {
     Systole tool = new Systole(CommandTable.all(), terminal);
     ExitCode _ = tool.run(List.of("help"));

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The tasks by which the help and the manual pages group the commands. */
+/** The topics by which the help and the manual pages group the commands. */
 enum Topic {
   DAILY(
       "Daily work",
@@ -33,7 +33,7 @@ enum Topic {
 
   private final String title;
 
-  /** Whole commands, or the first word of several. */
+  /** The topic's commands. An entry is a full name, or the first word of several commands. */
   private final ImmutableList<String> names;
 
   Topic(String title, String names) {
@@ -41,7 +41,7 @@ enum Topic {
     this.names = ImmutableList.copyOf(Splitter.on(", ").omitEmptyStrings().split(names));
   }
 
-  /** Each command once, in the order of the topics and of their names. */
+  /** Groups the commands by topic, in the sequence in which each topic lists them. */
   static ListMultimap<Topic, Command> sort(Collection<Command> commands) {
     ListMultimap<Topic, Command> sorted =
         MultimapBuilder.enumKeys(Topic.class).arrayListValues().build();

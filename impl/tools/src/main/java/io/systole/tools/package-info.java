@@ -1,4 +1,4 @@
-/** The programs of the command line: they list all commands, and make help and manual pages. */
+/** The entry points of the command line, its table of commands, help and manual pages. */
 @NullMarked
 package io.systole.tools;
 

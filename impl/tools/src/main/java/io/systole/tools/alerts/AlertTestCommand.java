@@ -10,7 +10,7 @@ import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole alert test}: whether the agent of an alert works on this node. */
+/** {@code systole alert test}: checks whether the agent of an alert works on this node. */
 public final class AlertTestCommand implements Command {
 
   @Override

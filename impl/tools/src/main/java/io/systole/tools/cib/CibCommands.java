@@ -56,7 +56,7 @@ public final class CibCommands {
         new CibUpgradeCommand());
   }
 
-  /** All the changes have one form: an edit's name, a section, and a document. */
+  /** A command that applies an XML document to a section of the CIB. */
   private record Edit(String name, String summary) implements ChangingCommand<CibVersion> {
     @Override
     public Usage usage() {

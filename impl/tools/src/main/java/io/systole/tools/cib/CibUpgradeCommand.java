@@ -62,7 +62,7 @@ final class CibUpgradeCommand implements Command {
     }
     Upgrading.write(kept, Xml.writeIndented(cib));
     Element change =
-        // Changes of the status meanwhile do not matter: it stays as it is.
+        // A concurrent change of the status is no conflict, since the status is kept.
         Element.of("change", "if-version", configuration(cib) + ".0")
             .plus(Element.of("replace", "section", "").plus(upgraded.result()));
     Element changed = access.change(change);

@@ -19,7 +19,7 @@ public final class Upgrading {
 
   private Upgrading() {}
 
-  /** The document by the newest schema. */
+  /** Upgrades a CIB to the newest schema. */
   public static Upgraded upgrade(String what, Element cib) throws AdminException {
     try {
       return CibUpgrade.shared().upgrade(cib);

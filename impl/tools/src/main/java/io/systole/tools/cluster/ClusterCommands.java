@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole cluster ...}: this node's part in a cluster on Corosync. */
+/** {@code systole cluster ...}: the commands that manage a cluster on Corosync. */
 public final class ClusterCommands {
 
   private ClusterCommands() {}
@@ -35,7 +35,7 @@ public final class ClusterCommands {
         new Units("stop", "Stop Systole and Corosync on this node", "systole", "corosync"));
   }
 
-  /** Asks systemd. */
+  /** A command that starts or stops two systemd units. */
   private record Units(String verb, String summary, String first, String second)
       implements Command {
     private String systemctl() {
@@ -54,7 +54,7 @@ public final class ClusterCommands {
       try {
         return Optional.of(new NodeProcess(context.configuration())).filter(NodeProcess::isRunning);
       } catch (AdminException e) {
-        // The units are stopped also where the node's configuration is missing or wrong.
+        // The units are stopped even if the node's configuration is missing or wrong.
         return Optional.empty();
       }
     }
@@ -74,7 +74,7 @@ public final class ClusterCommands {
         return ExitCode.OK;
       }
       if (leaving.isPresent()) {
-        // systemctl would wait in silence for a node that can't leave.
+        // Stop the node first: systemctl would wait silently if the node can't leave.
         leaving.get().stop(context.caller().notices());
       }
       try {

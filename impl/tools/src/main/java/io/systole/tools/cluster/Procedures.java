@@ -40,14 +40,14 @@ final class Procedures {
     procedure.warnings().forEach(warning -> terminal.err().println("warning: " + warning));
   }
 
-  /** Prints the moves and the problems if a node went down now. */
+  /** Prints the moves and the problems that a shutdown of the node would cause now. */
   static void printDrain(Context context, String node) throws AdminException {
     Drain.Outlook outlook = new Drain(context, node, Drain.DEFAULT_LIMIT).outlook();
     outlook.moves().forEach(move -> context.terminal().line("    " + move));
     outlook.obstacles().forEach(obstacle -> context.terminal().line("    problem: " + obstacle));
   }
 
-  /** Prints the last line. */
+  /** Prints the result as the last line, or "Nothing was changed." after a dry run. */
   static void conclude(Terminal terminal, CommandLine line, String result) {
     terminal.line(isDryRun(line) ? "Nothing was changed." : result);
   }

@@ -72,7 +72,7 @@ final class RestoreCommand implements Command {
     return restoreContents(context, line, backup, running);
   }
 
-  /** The store comes first, because the restored resources may use it. */
+  /** Restores the store before the configuration, because the resources may use the store. */
   private static ExitCode restoreContents(
       Context context, CommandLine line, Backup backup, boolean running) throws AdminException {
     Terminal terminal = context.terminal();

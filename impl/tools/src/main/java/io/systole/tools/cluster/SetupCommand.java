@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole cluster setup}: the files of one node of a new cluster. */
+/** {@code systole cluster setup}: writes the files of one node of a new cluster. */
 final class SetupCommand implements Command {
 
   private static final int DEFAULT_TOKEN_MILLIS = 1000;

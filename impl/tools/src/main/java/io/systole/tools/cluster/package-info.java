@@ -1,4 +1,4 @@
-/** {@code systole cluster ...}: setting a cluster up, and seeing what would hurt it. */
+/** The commands that set up, check, update, back up and restore a cluster. */
 @NullMarked
 package io.systole.tools.cluster;
 

@@ -16,7 +16,7 @@ public final class ActionSyntax {
   private ActionSyntax() {}
 
   /**
-   * The command adds its description and examples.
+   * Builds the usage of an action, without description and examples.
    *
    * @param withLetter the options that also have their first letter as a short name
    */
@@ -68,14 +68,14 @@ public final class ActionSyntax {
         context, given.build(), ChangeOutput.limit(context, line), context.terminal()::line);
   }
 
-  /** The node that a command names, or else this one. */
+  /** The node that the command line names, or else the local node. */
   public static String ownNode(Context context, CommandLine line) throws AdminException {
     return line.getArgList().isEmpty()
         ? context.configuration().node().value()
         : context.oneArgument(line, "NODE");
   }
 
-  /** Where settings follow a list of names, the equals sign separates the two. */
+  /** The words of one argument. After a list of names, a word with "=" is a setting. */
   private static List<String> argument(List<ActionField> places, int place, Arguments arguments)
       throws AdminException {
     ActionField field = places.get(place);

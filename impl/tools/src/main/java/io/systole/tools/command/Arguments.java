@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** The words and options of a command line, with messages that name the command's usage. */
+/** The arguments and options of a command line. Error messages quote the command's usage. */
 public record Arguments(Usage usage, CommandLine line) {
 
-  /** The word at a place, from 0. */
+  /** The argument at an index, counted from 0. */
   public String word(int place) throws AdminException {
     return from(place).getFirst();
   }
 
-  /** The words from a place on; there has to be one. */
+  /** The arguments from an index on. At least one is required. */
   public ImmutableList<String> from(int place) throws AdminException {
     if (place >= line.getArgList().size()) {
       throw wrong("an argument is missing");
@@ -24,12 +24,12 @@ public record Arguments(Usage usage, CommandLine line) {
     return rest(place);
   }
 
-  /** The words from a place on, if any. */
+  /** The arguments from an index on, if any. */
   public ImmutableList<String> rest(int place) {
     return line.getArgList().stream().skip(place).collect(ImmutableList.toImmutableList());
   }
 
-  /** The word at a place, which has to be the last. */
+  /** The argument at an index. No further argument may follow. */
   public String last(int place) throws AdminException {
     return optionalLast(place).orElseThrow(() -> wrong("an argument is missing"));
   }

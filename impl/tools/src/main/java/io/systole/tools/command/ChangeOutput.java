@@ -53,7 +53,7 @@ public final class ChangeOutput {
       return ExitCode.OK;
     }
     checkWait(context, line);
-    // An update of a file has no preview of its own.
+    // Applying an update to a CIB file yields no preview, so one is computed beforehand.
     boolean updates = command.usage().words().endsWith(" update") && command instanceof EditCommand;
     Optional<Preview> ofFile =
         updates && !context.cib().isLive()
@@ -77,10 +77,7 @@ public final class ChangeOutput {
     context.terminal().line("Nothing was changed.");
   }
 
-  /**
-   * Reports that a whole configuration needs no change, and names the values that differ all the
-   * same.
-   */
+  /** Reports that a configuration needs no change, and lists values that still differ. */
   public static void unchanged(Context context, String sentence, Preview preview) {
     context
         .terminal()
@@ -124,7 +121,7 @@ public final class ChangeOutput {
     return outcome.isAsWanted() ? ExitCode.OK : ExitCode.ERROR;
   }
 
-  /** Scripts read the version from standard output, so this goes beside it. */
+  /** Prints the difference to standard error: scripts read the version from standard output. */
   private static void difference(Context context, Preview preview) {
     List<String> lines = preview.difference().lines();
     (lines.isEmpty() ? List.of("The configuration stays as it is.") : lines)

@@ -9,9 +9,9 @@ public interface Command {
   Usage usage();
 
   /**
-   * Runs it.
+   * Runs the command.
    *
-   * @return the exit status where the command did what it was asked; failures are thrown
+   * @return the exit status of a completed command; a failure is thrown instead
    */
   ExitCode run(Context context, CommandLine line) throws AdminException;
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
-/** Makes options: a flag has no value, and a letter is a short name. */
+/** Factories for options. A flag has no value, and {@code letter} is the short name. */
 public final class CommandOptions {
   private CommandOptions() {}
 

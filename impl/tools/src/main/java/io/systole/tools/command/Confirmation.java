@@ -17,10 +17,10 @@ public final class Confirmation {
   }
 
   /**
-   * Returns if {@code --yes} is given or the answer is yes.
+   * Throws an exception unless {@code --yes} is given or the user answers yes.
    *
-   * @param deed completes "whether to"
-   * @param refusal the message if the answer is no
+   * @param deed the action, as it follows "whether to" in an error message
+   * @param refusal the error message if the answer is no
    */
   @SuppressWarnings("SystemConsoleNull") // it is null again since Java 25 where there is none
   public static void require(CommandLine line, String deed, String question, String refusal)

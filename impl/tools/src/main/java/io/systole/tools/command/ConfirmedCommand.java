@@ -14,7 +14,7 @@ import org.apache.commons.cli.CommandLine;
  */
 public interface ConfirmedCommand<R> extends ChangingCommand<R> {
 
-  /** The question for the person; empty if this command line needs none. */
+  /** The confirmation prompt; empty if this command line needs no confirmation. */
   Optional<String> question(CommandLine line);
 
   @Override

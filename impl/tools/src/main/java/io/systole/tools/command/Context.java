@@ -36,7 +36,7 @@ public final class Context extends Session {
     this.request = request;
   }
 
-  /** Scripts around Pacemaker's commands expect exactly its output, so they get no advice. */
+  /** Pacemaker's commands give no advice in scripts, which expect Pacemaker's exact output. */
   private static Caller caller(
       Terminal terminal, UnaryOperator<String> environment, String request) {
     return new Caller(
@@ -54,8 +54,8 @@ public final class Context extends Session {
   /**
    * The context of a command line.
    *
-   * @param environment the value of each variable; empty if it is not set
-   * @param request the whole command line, as a shell reads it
+   * @param environment looks up an environment variable; gives "" if it is not set
+   * @param request the whole command line, quoted for a shell
    */
   public static Context of(
       CommandLine line, Terminal terminal, UnaryOperator<String> environment, String request) {
@@ -71,7 +71,7 @@ public final class Context extends Session {
     return context;
   }
 
-  /** The whole command line, which results for programs repeat. */
+  /** The whole command line, which is repeated in XML results. */
   public String request() {
     return request;
   }
@@ -88,7 +88,7 @@ public final class Context extends Session {
     return arguments(line, name).getFirst();
   }
 
-  /** The arguments, one for each name. */
+  /** Returns the arguments, and requires exactly one per name. */
   public ImmutableList<String> arguments(CommandLine line, String... names) throws AdminException {
     List<String> given = line.getArgList();
     if (given.size() < names.length) {
@@ -103,7 +103,7 @@ public final class Context extends Session {
     return ImmutableList.copyOf(given);
   }
 
-  /** An option that is a whole number of seconds. */
+  /** Parses an option whose value is a positive whole number of seconds. */
   public Duration seconds(CommandLine line, String option, Duration otherwise)
       throws AdminException {
     String value = line.getOptionValue(option);

@@ -19,7 +19,7 @@ public record DescribedEdit(
   @Override
   public ConfigurationEdit edit(Context context, CommandLine line) throws AdminException {
     ConfigurationEdit edit = ActionSyntax.action(described, context, line);
-    // A program may send an update without settings, but a person has forgotten them.
+    // A program may send an empty update, but from a person it is a mistake.
     if (edit instanceof UpdateResource update && update.isEmpty()) {
       throw AdminException.usage("there is nothing to change", "Give a setting or an operation.");
     }

@@ -6,7 +6,7 @@ import io.systole.admin.edits.ConfigurationEdit;
 import io.systole.cib.CibVersion;
 import org.apache.commons.cli.CommandLine;
 
-/** A command whose action is an edit of the configuration. It may stand in a file for apply. */
+/** A command that edits the configuration. It may appear in a file for {@code apply}. */
 public interface EditCommand extends ChangingCommand<CibVersion> {
 
   ConfigurationEdit edit(Context context, CommandLine line) throws AdminException;

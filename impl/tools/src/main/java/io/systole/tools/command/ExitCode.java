@@ -6,17 +6,16 @@ import java.util.Arrays;
 
 /** The exit statuses of Pacemaker's tools, so that scripts keep working. */
 public enum ExitCode {
-  /** All went well. */
   OK(0),
-  /** It did not succeed, for a reason that no other status names. */
+  /** A failure that no other status describes. */
   ERROR(1),
   /** A value that was given is wrong. */
   INVALID_PARAMETER(2),
-  /** An agent has no such action. */
+  /** An agent does not implement the action. */
   UNIMPLEMENTED(3),
-  /** Whoever asks may not. */
+  /** The caller lacks the permission. */
   NOT_ALLOWED(4),
-  /** An agent, or what it needs, is missing. */
+  /** An agent, or a dependency of the agent, is missing. */
   NOT_INSTALLED(5),
   /** An agent refuses its parameters. */
   NOT_CONFIGURED(6),
@@ -32,7 +31,7 @@ public enum ExitCode {
   DATA(65),
   /** The input could not be read. */
   NO_INPUT(66),
-  /** The cluster or the daemon is not there. */
+  /** The cluster or the daemon cannot be reached. */
   UNAVAILABLE(69),
   /** A defect in this program. */
   SOFTWARE(70),
@@ -40,19 +39,19 @@ public enum ExitCode {
   CANNOT_CREATE(73),
   /** The configuration of the node was wrong. */
   CONFIGURATION(78),
-  /** The daemon went away before it answered. */
+  /** The connection to the daemon was lost before the reply. */
   DISCONNECTED(102),
-  /** The change is for an older state than there is. */
+  /** The change is based on an outdated state. */
   OLD(103),
   /** The named object does not exist. */
   NO_SUCH(105),
   /** The cluster does not have quorum. */
   NO_QUORUM(106),
-  /** It could do harm, and was not forced. */
+  /** The action could do harm, and was not forced. */
   UNSAFE(107),
   /** The object to create exists already. */
   EXISTS(108),
-  /** Several things are meant where one has to be. */
+  /** Several objects match where only one is allowed. */
   MULTIPLE(109),
   /** The rule has expired. */
   EXPIRED(110),
@@ -60,11 +59,10 @@ public enum ExitCode {
   NOT_YET_IN_EFFECT(111),
   /** The rule is not satisfied. */
   UNSATISFIED(113),
-  /** It took too long. */
   TIMEOUT(124),
   /** An agent finds that its resource may fail soon. */
   DEGRADED(190),
-  /** The same for a promoted one. */
+  /** An agent finds that its promoted resource may fail soon. */
   DEGRADED_PROMOTED(191);
 
   private final int status;
@@ -73,7 +71,7 @@ public enum ExitCode {
     this.status = status;
   }
 
-  /** The code of that status; {@link #ERROR} if there is none. */
+  /** The code with the given number, or {@link #ERROR} for an unknown number. */
   public static ExitCode of(int status) {
     return Arrays.stream(values()).filter(code -> code.status == status).findFirst().orElse(ERROR);
   }
@@ -97,7 +95,7 @@ public enum ExitCode {
     return status;
   }
 
-  /** In Pacemaker's words. */
+  /** Pacemaker's description of this exit status. */
   public String description() {
     return ResultCode.Family.EXIT.of(status).description();
   }

@@ -11,7 +11,7 @@ public final class JsonOutput {
 
   static final String FORMAT = "json";
 
-  /** It rises only if a member is removed or changes its meaning. */
+  /** The version of the format. It rises only if a member is removed or changes its meaning. */
   public static final int VERSION = 1;
 
   private JsonOutput() {}
@@ -28,7 +28,7 @@ public final class JsonOutput {
     return FORMAT.equals(line.getOptionValue(OutputFormat.OPTION));
   }
 
-  /** The same for words that may not parse. */
+  /** Whether JSON output is requested, even if the arguments cannot be parsed. */
   public static boolean isAsked(List<String> args) {
     String option = "--" + OutputFormat.OPTION;
     return args.contains(option + "=" + FORMAT)

@@ -1,8 +1,8 @@
 package io.systole.tools.command;
 
-/** A command that has another result with {@code --at TIME}. */
+/** A command that can report on the past with {@code --at TIME}. */
 public interface LooksBack {
 
-  /** The command that runs instead. It has the same words, and a schema of its own. */
+  /** The command that runs for {@code --at}. It has the same name, and its own JSON schema. */
   ReadingCommand<?> past();
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
-/** For whom a command writes: a person, or a program. */
+/** The output format of a command: text for people, or XML for programs. */
 public enum OutputFormat {
   TEXT("text"),
   XML("xml");
@@ -25,7 +25,7 @@ public enum OutputFormat {
     return CommandOptions.value(OPTION, "FORMAT", "text (the default) or xml");
   }
 
-  /** The option with the formats of one command. */
+  /** The option {@code --output-as}, listing the formats of the given command. */
   public static Option option(ReadingCommand<?> command) {
     List<String> formats = new ArrayList<>(command.formats());
     formats.set(0, formats.getFirst() + " (the default)");
@@ -43,7 +43,7 @@ public enum OutputFormat {
     }
   }
 
-  /** The format that was asked for. */
+  /** The format that {@code --output-as} requests; text by default. */
   public static OutputFormat of(CommandLine line) throws AdminException {
     String asked = line.getOptionValue(OPTION, TEXT.text);
     for (OutputFormat format : values()) {
@@ -55,16 +55,16 @@ public enum OutputFormat {
         "there is no output format '" + asked + "'", "There are: text, xml.");
   }
 
-  /** Whether a program is to read the answer, of a command that may have no such option. */
+  /** Whether XML output is requested. False for a command without {@code --output-as}. */
   public static boolean isXml(CommandLine line) {
     return XML.text.equals(line.getOptionValue(OPTION));
   }
 
   /**
-   * Writes a result for programs, in the envelope that all results have.
+   * Writes an XML result inside the common envelope.
    *
-   * @param request the command line's words
-   * @param code how the command ends
+   * @param request the words of the command line
+   * @param code the exit status of the command
    */
   public static void print(Terminal terminal, String request, Element result, ExitCode code) {
     Element whole =

@@ -6,7 +6,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 
-/** Ends the process of a command. A result that was not written whole is a failure. */
+/** Ends the process of a command. Incompletely written output counts as a failure. */
 public final class ProcessExit {
   private static final Path OUTPUT = Path.of("/proc/self/fd/1");
 
@@ -20,7 +20,7 @@ public final class ProcessExit {
     System.exit(code.status());
   }
 
-  /** A closed descriptor wants no output, nor does a pipe whose reader has ended. */
+  /** False if standard output is closed, or is a pipe, whose reader may have ended. */
   private static boolean isOutputWanted() {
     try {
       return Files.readSymbolicLink(OUTPUT).isAbsolute()

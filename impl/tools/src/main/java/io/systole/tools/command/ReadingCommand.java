@@ -8,7 +8,7 @@ import org.apache.commons.cli.CommandLine;
  * A command that asks one question and prints the answer. It gets the option {@code --output-as}.
  * Its JSON output is the record of the answer, with a schema in {@code schemas/json}.
  *
- * @param <R> the answer; the names of its components are a released interface
+ * @param <R> the answer; the names of its components are a public interface
  */
 public interface ReadingCommand<R extends Record> extends Command {
 

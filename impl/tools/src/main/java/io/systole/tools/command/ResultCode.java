@@ -16,9 +16,9 @@ public record ResultCode(int number, String name, String description) {
   public enum Family {
     /** The exit status of a command. */
     EXIT(EXIT_CODES, "CRM_EX_UNKNOWN", "Unknown exit status"),
-    /** The return codes of Pacemaker's functions: its own errors below 0, the system's above 0. */
+    /** Return codes of functions: Pacemaker's errors are below 0, system errors above 0. */
     RETURN(RETURN_CODES + SYSTEM_ERRORS, "Unknown", "Error"),
-    /** The return codes of its older functions, which have their own errors above 200. */
+    /** Return codes of Pacemaker's older functions. Pacemaker's errors are above 200. */
     LEGACY("0 pcmk_rc_ok OK\n" + SYSTEM_ERRORS + LEGACY_CODES, "Unknown", "Error");
 
     private final ImmutableSortedMap<Integer, ResultCode> codes;
@@ -31,7 +31,7 @@ public record ResultCode(int number, String name, String description) {
       this.unknownDescription = unknownDescription;
     }
 
-    /** All that are known, from the smallest number. */
+    /** All known codes of this family, in ascending order. */
     public Iterable<ResultCode> all() {
       return codes.values();
     }

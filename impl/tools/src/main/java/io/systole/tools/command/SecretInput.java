@@ -8,21 +8,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Reads a secret from where no other user sees it: an argument is in the list of processes. A
- * person is asked and does not see what is typed; else it is all of standard input, without the
- * line end that {@code echo} adds.
+ * Reads a secret without exposing it in the process list, as an argument would. On a terminal, the
+ * user is prompted and the input is hidden. Otherwise the secret is all of standard input, without
+ * the final newline that {@code echo} adds.
  */
 public final class SecretInput {
 
-  /** Far more than any key or password has. */
+  /** The size limit of a secret, far above that of any key or password. */
   private static final int MAX_BYTES = 64 << 10;
 
   private SecretInput() {}
 
   /**
-   * Asks whoever sits at the terminal, or reads standard input.
+   * Prompts the user at the terminal, or reads standard input.
    *
-   * @param what it is, for the question, as in {@code Password}
+   * @param what the name of the secret in the prompt, such as {@code Password}
    */
   public static String read(String what) throws AdminException {
     Optional<Console> console = Optional.ofNullable(System.console()).filter(Console::isTerminal);

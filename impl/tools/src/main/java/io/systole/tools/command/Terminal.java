@@ -8,11 +8,11 @@ import java.io.PrintStream;
 import java.util.stream.Collectors;
 
 /**
- * Where a command writes. Control characters in text are shown as escapes; {@link #document} is for
- * what programs read.
+ * The output streams of a command. Control characters in text are shown as escapes. {@link
+ * #document} writes unescaped output for programs.
  *
- * @param out results
- * @param err progress and problems
+ * @param out the stream for results
+ * @param err the stream for progress and problems
  * @param interactive whether a person watches {@code out}, so that colour and redrawing help
  */
 public record Terminal(PrintStream out, PrintStream err, boolean interactive) {
@@ -22,7 +22,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean interactive) {
     err = TextStream.on(err, interactive);
   }
 
-  /** The terminal of this process. Colour is left out where {@code NO_COLOR} asks for that. */
+  /** The terminal of this process. Colour is off if {@code NO_COLOR} is set. */
   @SuppressWarnings("SystemConsoleNull") // it is null again since Java 25 where there is none
   public static Terminal ofProcess() {
     Console console = System.console();
@@ -31,7 +31,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean interactive) {
     return new Terminal(System.out, System.err, interactive && System.getenv("NO_COLOR") == null);
   }
 
-  /** Writes a line. A line break in it is shown, and makes no second line. */
+  /** Writes exactly one line. A line break in the text is shown as an escape. */
   public void line(String text) {
     String kept = text.indexOf('\t') < 0 ? PlainText.line(text) : lineWithTabs(text);
     out.println(kept);
@@ -44,7 +44,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean interactive) {
         .collect(Collectors.joining("\t"));
   }
 
-  /** Writes XML, a value or the like, for programs: exactly as it is. */
+  /** Writes output for programs, such as XML or a value, without escaping. */
   public void document(String text) {
     if (out instanceof TextStream stream) {
       stream.exact(text);
@@ -67,7 +67,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean interactive) {
     return styled(Style.FAINT, text);
   }
 
-  /** Empties the screen, where there is one. */
+  /** Clears the screen if the terminal is interactive. */
   public void clear() {
     if (interactive) {
       document("\u001b[H\u001b[2J");

@@ -4,9 +4,8 @@ import io.systole.kernel.PlainText;
 import java.io.PrintStream;
 
 /**
- * Writes text for people. Control characters in it are shown and have no effect, since names,
- * reasons and results come from others. Style is written by marks, which become the terminal's
- * codes here.
+ * Writes text for people. Control characters are escaped, because names, reasons and results are
+ * untrusted input. Marker characters for styles are translated to the terminal's escape codes.
  */
 final class TextStream extends PrintStream {
 
@@ -14,8 +13,8 @@ final class TextStream extends PrintStream {
   private final boolean styled;
 
   /**
-   * The styles of a terminal, with the codes that turn them on. Each has a mark, a character that
-   * stands for nothing in any text.
+   * The text styles of a terminal. Each style has an escape code, and a marker character that has
+   * no meaning in normal text.
    */
   enum Style {
     PLAIN("0", '\uFDD0'),
@@ -47,7 +46,7 @@ final class TextStream extends PrintStream {
     return stream instanceof TextStream known ? known : new TextStream(stream, styled);
   }
 
-  /** Writes what programs read, as it is. */
+  /** Writes output for programs, without escaping. */
   void exact(String document) {
     flush();
     exact.print(document);

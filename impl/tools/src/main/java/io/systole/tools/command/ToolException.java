@@ -3,7 +3,7 @@ package io.systole.tools.command;
 import com.google.common.base.Enums;
 import io.systole.admin.AdminException;
 
-/** A failure that only a command has: any exit status, or a message that scripts compare. */
+/** A failure of a command with any exit status, or with a message that scripts match. */
 public final class ToolException extends AdminException {
 
   private static final long serialVersionUID = 1L;
@@ -25,15 +25,15 @@ public final class ToolException extends AdminException {
   }
 
   /**
-   * A failure whose words scripts compare with Pacemaker's.
+   * A failure whose message equals Pacemaker's, because scripts match it.
    *
-   * @param detail shown only on a terminal, or with {@code --verbose}
+   * @param detail an explanation, shown only on a terminal or with {@code --verbose}
    */
   public static ToolException terse(ExitCode code, String words, String detail) {
     return new ToolException(code, words, detail, true);
   }
 
-  /** A failure in Pacemaker's words, with ours as the detail. */
+  /** Gives a failure Pacemaker's message. The original message becomes the detail. */
   public static ToolException inWords(AdminException failure, String words) {
     return terse(
         ExitCode.of(failure), words, (failure.getMessage() + "\n  " + failure.remedy()).strip());
@@ -47,7 +47,7 @@ public final class ToolException extends AdminException {
     return code;
   }
 
-  /** The command needs more heap than it has. Its work is dropped, which makes room. */
+  /** The failure for an exhausted heap. Dropping the command's work has freed memory. */
   public static ToolException outOfMemory() {
     long megabytes = Runtime.getRuntime().maxMemory() >> 20;
     return new ToolException(

@@ -8,7 +8,7 @@ import org.apache.commons.cli.Options;
 /** Declares a command. Its parser, help, manual page and completion are made from this. */
 public final class Usage {
 
-  /** A whole command line, and what it does. */
+  /** An example in the help: a whole command line and its effect. */
   public record Example(String line, String effect) {}
 
   private final String words;
@@ -21,7 +21,7 @@ public final class Usage {
   /**
    * @param words the name of the command, such as {@code node standby}
    * @param arguments the words that follow the name, such as {@code [NODE]}
-   * @param summary one line
+   * @param summary a one-line description
    */
   public Usage(String words, String arguments, String summary) {
     this.words = words;
@@ -99,7 +99,7 @@ public final class Usage {
     return option(CommandOptions.value(letter, name, argument, text));
   }
 
-  /** Adds the option that answers the command's question. */
+  /** Adds the option {@code --yes}, which skips the confirmation prompt. */
   public Usage yes() {
     return flag('y', "yes", "Do not ask.");
   }

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.apache.commons.cli.CommandLine;
 
 /**
- * {@code systole apply}: makes a file the configuration.
+ * {@code systole apply}: replaces the configuration with the content of a file.
  *
  * @param parser reads the commands in the file
  */
@@ -71,7 +71,7 @@ public record ApplyCommand(Function<Context, WantedConfiguration.Parser> parser)
                 : WantedConfiguration.read(file, parser.apply(context)),
             revertAfter(line),
             line.hasOption("force") || line.hasOption("check"));
-    // The agents are asked once, for the preview.
+    // The agents validate the values only once, during the preview.
     Action<Apply.Applied> unchecked = new Unchecked<>(apply);
     Changes.Done<Apply.Applied> planned =
         Changes.preview(context, line.hasOption("check") ? unchecked : apply, Instant.now());

@@ -21,7 +21,7 @@ public final class ConsoleCommands {
 
   private static final String USER = "user";
 
-  /** The tokens of a node, without their keys. */
+  /** The HTTP API tokens of a node, without their keys. */
   public record TokenList(List<Tokens.Token> tokens) {}
 
   private ConsoleCommands() {}

@@ -1,4 +1,4 @@
-/** The commands of the web console. They load its classes only when they run. */
+/** The commands of the web console. The console's classes are loaded only on use. */
 @NullMarked
 package io.systole.tools.console;
 

@@ -14,17 +14,17 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs a command only while its lease is held. A guard process kills it if this process is killed
- * or paused.
+ * Runs a command only while its lease is held. A guard process kills the command if this process is
+ * killed or paused.
  */
 record LeasedRun(Lease lease, long token, Terminal terminal) {
-  /** The part of the lease's remaining time after which the guard kills. */
+  /** The fraction of the lease's remaining time after which the guard kills the command. */
   private static final double GUARD_SHARE = 0.9;
 
   /**
-   * Runs it in a process group of its own, and gives the lease back.
+   * Runs the command in its own process group, and then releases the lease.
    *
-   * @return its status; empty if it was stopped because the lease is lost
+   * @return the command's exit status; empty if it was stopped because the lease is lost
    */
   OptionalInt run(List<String> command, Termination termination) throws IOException {
     Process guard =
@@ -34,7 +34,7 @@ record LeasedRun(Lease lease, long token, Terminal terminal) {
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     try {
       int status = runGuarded(command, guard, termination, released);
-      // After a pause of this process the guard may have killed before the lease counts as lost.
+      // If this process was paused, the guard may kill before the lease counts as lost.
       boolean killed = guard.onExit().join().exitValue() != 0;
       return killed || lease.lost().isDone() ? OptionalInt.empty() : OptionalInt.of(status);
     } finally {
@@ -44,7 +44,7 @@ record LeasedRun(Lease lease, long token, Terminal terminal) {
     }
   }
 
-  /** The end of its input makes the guard kill what the command has left. */
+  /** Closing the guard's input makes the guard kill the command's leftover processes. */
   private int runGuarded(
       List<String> command, Process guard, Termination termination, CompletableFuture<?> released)
       throws IOException {
@@ -72,7 +72,7 @@ record LeasedRun(Lease lease, long token, Terminal terminal) {
     }
   }
 
-  /** The job writes its process group to the guard's input before the command begins. */
+  /** Starts the command through a wrapper that first sends its process group to the guard. */
   private Process start(List<String> command, Process guard) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(
@@ -87,7 +87,7 @@ record LeasedRun(Lease lease, long token, Terminal terminal) {
 
   private void order(PrintStream guard, String signal) {
     double seconds = Math.max(1, lease.timeLeft().toMillis() * GUARD_SHARE) / 1000;
-    // One write, because the job writes to the same pipe.
+    // A single write, because the command's wrapper writes to the same pipe.
     guard.print(String.format(Locale.ROOT, "0 %.3f %s\n", seconds, signal));
   }
 

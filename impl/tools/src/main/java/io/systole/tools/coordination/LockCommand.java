@@ -76,7 +76,7 @@ record LockCommand(boolean elect) implements StoreTool {
     return ExitCode.UNAVAILABLE;
   }
 
-  /** A lease that is lost in the queue is replaced. */
+  /** Waits for the lock. If the lease is lost during the wait, a new lease is taken. */
   private static LeasedRun acquire(
       Context context, CommandLine line, Coordinator store, Termination termination)
       throws AdminException, IpcException, TimeoutException {
@@ -117,7 +117,7 @@ record LockCommand(boolean elect) implements StoreTool {
     throw new TimeoutException();
   }
 
-  /** The holder has to outlast the fencing of the other node of two. */
+  /** The default lease time. With two nodes, it must outlast the fencing of the other node. */
   private static Duration usualLease(Context context) {
     try {
       long least = StorePause.ofTwoNodes(context).map(StorePause::leastLeaseSeconds).orElse(0L);
@@ -136,7 +136,7 @@ record LockCommand(boolean elect) implements StoreTool {
     }
   }
 
-  /** A command may end with a status that has no name here. */
+  /** Passes an exit status on. Exits directly if no {@code ExitCode} has that number. */
   private static ExitCode exactly(int status) {
     if (ExitCode.of(status).status() != status) {
       Runtime.getRuntime().exit(status);

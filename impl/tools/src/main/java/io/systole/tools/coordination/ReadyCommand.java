@@ -66,7 +66,7 @@ final class ReadyCommand implements StoreTool {
     return ExitCode.OK;
   }
 
-  /** Returns whether the command has succeeded. One that takes too long ends with its children. */
+  /** Runs a command, and returns whether it succeeded. A timeout kills it and its children. */
   private static boolean start(List<String> command, Duration limit)
       throws IOException, AdminException {
     Process starter = new ProcessBuilder(command).inheritIO().start();

@@ -52,7 +52,7 @@ public interface StoreTool extends Command {
     }
   }
 
-  /** The option {@code --timeout}. With 0 the store is asked once. */
+  /** The value of {@code --timeout}. With 0, the store is asked only once. */
   static Duration timeout(Context context, CommandLine line) throws AdminException {
     return line.getOptionValue("timeout", "").equals("0")
         ? Duration.ZERO

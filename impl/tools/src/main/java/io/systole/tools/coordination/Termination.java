@@ -10,7 +10,7 @@ final class Termination implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(hook);
   }
 
-  /** Replaces the action. If the process is ending, this waits for its end. */
+  /** Replaces the action. Never returns if the process is already shutting down. */
   void runs(Runnable next) {
     if (!replace(next)) {
       awaitEnd();
@@ -40,7 +40,7 @@ final class Termination implements AutoCloseable {
     begin().run();
   }
 
-  /** During a shutdown {@code exit} blocks, and the status stays that of the signal. */
+  /** During a shutdown, {@code exit} blocks and does not change the signal's exit status. */
   private static void awaitEnd() {
     Runtime.getRuntime().exit(0);
   }

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole metrics}: prints or serves them. No daemon shares a process with the port. */
+/** {@code systole metrics}: prints or serves the metrics, in a process without any daemon. */
 public final class MetricsCommand implements ReadingCommand<Metrics> {
   private static final int PORT = 9664;
 
@@ -67,7 +67,7 @@ public final class MetricsCommand implements ReadingCommand<Metrics> {
       throw AdminException.usage("--listen serves text only", "Leave --output-as=json out.");
     }
     try (NodeMetrics metrics = new NodeMetrics(context)) {
-      // The first scrape begins to count the availability.
+      // The first scrape starts the measurement of availability.
       Metrics _ = metrics.scrape();
       HttpListener server = listen(line.getOptionValue("listen"));
       server.serve(request -> answer(request, metrics));

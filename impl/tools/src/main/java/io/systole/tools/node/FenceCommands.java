@@ -50,7 +50,7 @@ public final class FenceCommands {
       if (line.hasOption(ChangeOutput.DRY_RUN)) {
         return ChangeOutput.preview(context, ControlActions.FENCE.maker().make(values));
       }
-      // A fencing must not wait for a plan.
+      // Fence directly, since a fencing must not wait for a preview of the plan.
       String target = values.one(ControlActions.NODE);
       String action = values.one(ControlActions.FENCE_ACTION);
       Duration timeout = context.seconds(line, "timeout", ControlActions.FENCING);

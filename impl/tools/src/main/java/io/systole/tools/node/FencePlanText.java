@@ -13,15 +13,13 @@ final class FencePlanText {
   private final String target;
   private final ImmutableSortedSet<DeviceTests.Use> broken;
 
-  /**
-   * @param broken uses of devices that have just failed
-   */
+  /** @param broken the pairs of node and device whose test has just failed */
   FencePlanText(String target, ImmutableSortedSet<DeviceTests.Use> broken) {
     this.target = target;
     this.broken = broken;
   }
 
-  /** One line per order, and the longest time of each level. */
+  /** One line per call of a device, and the longest duration of each fencing level. */
   ImmutableList<String> lines(ImmutableList<Level> levels) {
     ImmutableList.Builder<String> lines = ImmutableList.builder();
     for (int number = 0; number < levels.size(); number++) {

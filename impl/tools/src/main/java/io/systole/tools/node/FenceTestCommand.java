@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole fence-test}: whether a node can be fenced, and how that would go. */
+/** {@code systole fence-test}: tests whether a node can be fenced, and shows the steps. */
 final class FenceTestCommand implements Command {
 
   private static final Duration AGENT_TIMEOUT = Duration.ofSeconds(20);
@@ -115,7 +115,7 @@ final class FenceTestCommand implements Command {
     }
   }
 
-  /** Whether devices that have answered can fence the node. */
+  /** Tests the devices, and returns whether the working devices can fence the target. */
   private static boolean test(
       Context context, CommandLine line, ClusterClient cluster, Element cib, String target)
       throws AdminException {
@@ -140,7 +140,7 @@ final class FenceTestCommand implements Command {
         .orElse(FencingAction.REBOOT);
   }
 
-  /** A node does not fence itself as long as there are others. */
+  /** The nodes other than the target, which does not fence itself while others exist. */
   private static List<String> others(ClusterClient cluster, String target) throws AdminException {
     List<String> others =
         cluster.controllerState().children("node").stream()

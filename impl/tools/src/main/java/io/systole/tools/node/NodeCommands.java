@@ -16,7 +16,7 @@ import io.systole.tools.command.Usage;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole node ...}: starting, stopping and emptying nodes. */
+/** {@code systole node ...}: starts, stops and drains nodes. */
 public final class NodeCommands {
 
   private NodeCommands() {}
@@ -33,7 +33,7 @@ public final class NodeCommands {
         attribute(ControlActions.READY, "maintenance", "false"));
   }
 
-  /** Sets a node attribute that lasts. */
+  /** A command that sets a permanent node attribute. */
   private static Command attribute(
       ActionDescription<Action<String>> described, String attribute, String value) {
     return new DescribedChange<>(

@@ -11,7 +11,7 @@ import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole options}: what a configuration may set, with defaults and meanings. */
+/** {@code systole options}: lists the options of a CIB, with defaults and meanings. */
 public final class OptionsCommand implements ReadingCommand<OptionList> {
 
   @Override
@@ -45,7 +45,7 @@ public final class OptionsCommand implements ReadingCommand<OptionList> {
     try {
       return OptionList.of(line.getArgList(), context.cib());
     } catch (AdminException e) {
-      // The table is also of use while the cluster is down.
+      // The list of options is also useful while the cluster is down.
       context.caller().notices().accept("note: the present values are unknown: " + e.getMessage());
       return table;
     }

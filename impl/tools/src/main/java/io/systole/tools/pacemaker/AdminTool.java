@@ -24,7 +24,7 @@ import java.util.Locale;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** {@code crmadmin}: asks the controller. */
+/** {@code crmadmin}: queries the state of the controller. */
 public final class AdminTool implements PacemakerCommand {
 
   private static final ImmutableSet<String> KINDS =
@@ -136,7 +136,7 @@ public final class AdminTool implements PacemakerCommand {
     return answer.end(ExitCode.OK);
   }
 
-  /** The state of Pacemaker's controller that comes closest. */
+  /** The node's state, as the closest state of Pacemaker's controller. */
   private static String state(ClusterClient cluster, String node, String dc) throws AdminException {
     if (!dc.equals(node)) {
       return dc.isEmpty() ? "S_ELECTION" : "S_NOT_DC";

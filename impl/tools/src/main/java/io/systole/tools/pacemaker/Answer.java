@@ -29,7 +29,7 @@ public final class Answer {
     return xml;
   }
 
-  /** Adds a part, which is the same in both forms. */
+  /** Adds one result, given both as a line of text and as an XML element. */
   public void add(String line, Element element) {
     if (xml) {
       elements.add(element);
@@ -38,7 +38,7 @@ public final class Answer {
     }
   }
 
-  /** Adds a part that has several lines, or none. */
+  /** Adds a result with any number of lines, given both as text and as XML. */
   public void add(TextOutline text, List<Element> parts) {
     if (xml) {
       elements.addAll(parts);
@@ -47,12 +47,12 @@ public final class Answer {
     }
   }
 
-  /** Adds what only a program receives. */
+  /** Adds an element that appears only in XML output. */
   public void add(Element element) {
     elements.add(element);
   }
 
-  /** Adds what only a person receives. */
+  /** Adds a line that appears only in text output. */
   public void note(String line) {
     if (!xml) {
       context.terminal().line(line);
@@ -68,7 +68,7 @@ public final class Answer {
     }
   }
 
-  /** Adds a document, which a program receives as text in an element of this name. */
+  /** Adds a document. XML output wraps it as text in an element of the given name. */
   public void addDocument(String name, Element document) {
     addDocument(name, Xml.writeBare(document));
   }
@@ -90,7 +90,7 @@ public final class Answer {
     return code;
   }
 
-  /** Ends a command that has failed after parts of its answer, in words that need no remedy. */
+  /** Ends a command that failed after partial output. The message has no remedy. */
   public ExitCode fail(ExitCode code, String why) throws AdminException {
     if (!xml) {
       throw new ToolException(code, why, "");

@@ -10,7 +10,7 @@ import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** {@code pacemakerd}: what front ends and agents ask Pacemaker's daemons. It starts nothing. */
+/** {@code pacemakerd}: answers the queries of front ends and agents. It starts no daemon. */
 public final class DaemonTool implements PacemakerCommand {
 
   private static final ImmutableList<String> FEATURES =
@@ -55,7 +55,7 @@ public final class DaemonTool implements PacemakerCommand {
     return answer.end(ExitCode.OK);
   }
 
-  /** The answer to {@code --version} for a program. */
+  /** The XML result of {@code --version}. */
   public static Element version() {
     return Element.builder("version")
         .attributes("program", "Pacemaker", "version", Version.PACEMAKER)
@@ -78,7 +78,7 @@ public final class DaemonTool implements PacemakerCommand {
             .build());
   }
 
-  /** Front ends join the options of all daemons, so one of them has all those of the cluster. */
+  /** Front ends merge the options of all daemons, so the scheduler lists all cluster options. */
   private static Element metadata(String daemon) throws AdminException {
     return switch (daemon) {
       case "pacemaker-fenced" -> OptionListing.FENCING.metadata(daemon);

@@ -12,7 +12,7 @@ import java.util.Locale;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** {@code crm_error}: what a number means with which a command or a function has ended. */
+/** {@code crm_error}: explains an exit status or a function's return code. */
 public final class ErrorTool implements PacemakerCommand {
 
   @Override

@@ -4,17 +4,17 @@ import io.systole.admin.AdminException;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ToolException;
 
-/** Pacemaker's words for what the CIB refuses. Scripts look for them. */
+/** Pacemaker's error messages for refused CIB requests. Scripts match these texts. */
 public final class FailureTexts {
 
-  /** How most commands begin them. */
+  /** The prefix of the error message in most commands. */
   public static final String OPERATION = "Error performing operation: ";
 
   static final String NO_SUCH = "No such device or address";
 
   private FailureTexts() {}
 
-  /** A failure in these words, if there are some for it. */
+  /** Gives a failure Pacemaker's message after a prefix, if Pacemaker has one for it. */
   public static AdminException of(String beginning, AdminException failure) {
     String words =
         switch (ExitCode.of(failure)) {

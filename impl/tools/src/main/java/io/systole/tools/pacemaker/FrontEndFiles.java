@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Writes the files of Pacemaker that {@code pcs} and {@code crm} look for. The build runs it. */
+/** Writes the Pacemaker files that {@code pcs} and {@code crm} look for. Run by the build. */
 public final class FrontEndFiles {
 
   private static final String DAEMON =
@@ -38,8 +38,9 @@ public final class FrontEndFiles {
           + "END\n";
 
   /**
-   * {@code pcs} checks the XML of commands by this file, and the one of an older Pacemaker refuses
-   * ours. It describes the frame; the content of each command is in {@code schemas/output}.
+   * The schema by which {@code pcs} validates the XML output of commands. The schema of an older
+   * Pacemaker would reject Systole's output. This one covers only the envelope; the content of each
+   * command is in {@code schemas/output}.
    */
   private static final String RESULT =
       """
@@ -66,7 +67,7 @@ public final class FrontEndFiles {
 
   private FrontEndFiles() {}
 
-  /** The argument is the folder that stands for the root of a node. */
+  /** Writes the files below the given folder, which stands for a node's root folder. */
   public static void main(String[] arguments) throws IOException {
     Path root = Path.of(arguments[0]);
     Path daemons = Files.createDirectories(root.resolve("usr/lib/pacemaker"));

@@ -7,15 +7,15 @@ import io.systole.kernel.NodeName;
 import io.systole.tools.command.Context;
 import io.systole.xml.Element;
 
-/** Which node a command means that names none. */
+/** Resolves the node of a command: the default node, and the spelling of a name. */
 public final class LocalNode {
 
-  /** Set for an agent whose container runs on another node than the agent itself. */
+  /** The variable with an agent's target node, which may differ from the local node. */
   private static final String HOST = "OCF_RESKEY_CRM_meta_on_node";
 
   private LocalNode() {}
 
-  /** The node that was named, or else the one that the command, or its agent, runs on. */
+  /** The named node; by default the calling agent's target node, or else the local node. */
   public static String orNamed(Context context, String named) throws AdminException {
     if (!named.isEmpty()) {
       return named;

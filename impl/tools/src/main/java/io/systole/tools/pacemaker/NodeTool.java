@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** {@code crm_node}: this node and the cluster's membership. */
+/** {@code crm_node}: shows the local node and the cluster's membership. */
 public final class NodeTool implements PacemakerCommand {
 
   @Override
@@ -82,12 +82,12 @@ public final class NodeTool implements PacemakerCommand {
     return answer.end(ExitCode.OK);
   }
 
-  /** Pacemaker gives the id 0 with a name. */
+  /** Pacemaker reports the node id 0 when it is asked for a name. */
   private static void addName(Answer answer, String name) {
     answer.add(name, Element.of("node-info", "nodeid", "0", "uname", name));
   }
 
-  /** The text needs no CIB: agents ask for it when nodes are lost. */
+  /** The text output avoids the CIB, because agents ask for it just when nodes are lost. */
   private static void partition(Context context, Answer answer) throws AdminException {
     if (answer.isXml()) {
       List<Element> members =
@@ -111,7 +111,7 @@ public final class NodeTool implements PacemakerCommand {
                 "node", value, nodes.stream().map(node -> node.attribute(attribute, "")).toList()));
   }
 
-  /** A node that may still hold resources stays: the cluster could not fence it otherwise. */
+  /** Refuses to remove a node that may hold resources, since it could not be fenced then. */
   private static void remove(Context context, CommandLine line) throws AdminException {
     if (!line.hasOption("force")) {
       throw AdminException.usage("--remove also deletes the node's attributes", "Add --force.");

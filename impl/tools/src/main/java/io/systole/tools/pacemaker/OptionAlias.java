@@ -8,17 +8,15 @@ import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
-/** An option that stands for other options, or for none. Commands see only these. */
+/** An option that expands to zero or more other options. Commands see only the expansion. */
 public final class OptionAlias extends Option {
 
   private static final long serialVersionUID = 1;
 
-  /** The long options that it stands for. Its value is appended to the last one. */
+  /** The long options of the expansion. The alias's value is appended to the last option. */
   private final ImmutableList<String> meaning;
 
-  /**
-   * @param argument the name of its value; empty if it takes none
-   */
+  /** @param argument the name of the alias's value; empty if the alias takes no value */
   OptionAlias(String letter, String name, String argument, ImmutableList<String> meaning) {
     super(letter.isEmpty() ? null : letter, name, !argument.isEmpty(), description(meaning));
     this.meaning = meaning;

@@ -9,7 +9,7 @@ import io.systole.node.Builds;
 import io.systole.scheduler.display.TextOutline;
 import io.systole.xml.Element;
 
-/** The options of one kind, described as the parameters of an agent. Front ends read that. */
+/** Describes the options of one scope as the metadata of an agent, for front ends. */
 public enum OptionListing {
   CLUSTER(OptionScope.CLUSTER, "cluster-options", "Cluster options"),
   PRIMITIVE(OptionScope.RESOURCE, "primitive-meta", "Resource meta-attributes"),
@@ -25,7 +25,7 @@ public enum OptionListing {
     this.title = title;
   }
 
-  /** Answers {@code --list-options}. A program always receives the deprecated options, too. */
+  /** Answers {@code --list-options}. XML output always includes the deprecated options. */
   public void add(Answer answer, boolean deprecated) {
     TextOutline text = new TextOutline();
     text.begin(title);
@@ -46,7 +46,7 @@ public enum OptionListing {
     answer.add(text, ImmutableList.of(metadata(agent)));
   }
 
-  /** Each older name is a parameter too, or front ends would refuse it. */
+  /** The metadata. It lists older option names too, or front ends would refuse them. */
   Element metadata(String name) {
     Element.Builder parameters = Element.builder("parameters");
     scope.names().forEach((word, option) -> parameters.child(parameter(word, option.facts())));
@@ -59,7 +59,7 @@ public enum OptionListing {
 
   private static Element parameter(String name, OptionDefinition facts) {
     boolean select = facts.type() == OptionType.CHOICE;
-    // Front ends know these types alone. A text may be anything.
+    // Front ends know only these types. The type "string" accepts any value.
     String type =
         switch (facts.type()) {
           case FLAG -> "boolean";

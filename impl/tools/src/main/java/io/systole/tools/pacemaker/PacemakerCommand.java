@@ -9,20 +9,20 @@ import org.apache.commons.cli.Options;
 /** A command of Pacemaker, with the options that its scripts rely on. */
 public interface PacemakerCommand {
 
-  /** As in {@code crm_mon}. */
+  /** The program's name, such as {@code crm_mon}. */
   String name();
 
   String summary();
 
   Options options();
 
-  /** Refuses values of options before the form of the output is chosen. */
+  /** Validates the option values before the output format is chosen. */
   default void check(CommandLine line) throws AdminException {}
 
   ExitCode run(Context context, CommandLine line) throws AdminException;
 
   /**
-   * The same for commands that write for programs what they were asked.
+   * Like {@code run}, for commands that repeat their command line in XML output.
    *
    * @param request the command line as it was given
    */

@@ -13,10 +13,10 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
-/** Makes options, and reads what was given. */
+/** Builds the options of a Pacemaker command, and reads their values. */
 public final class PacemakerOptions {
 
-  /** Where the result goes, of commands that can write for programs. */
+  /** The option that names the output file, in commands that support XML output. */
   public static final String OUTPUT_TO = "output-to";
 
   private final Options options = new Options();
@@ -35,7 +35,7 @@ public final class PacemakerOptions {
     return this;
   }
 
-  /** An option that may have a value, or go without. */
+  /** An option whose value may be omitted. */
   public PacemakerOptions optional(String letter, String name, String argument, String what) {
     options.addOption(
         (letter.isEmpty() ? Option.builder() : Option.builder(letter))
@@ -48,19 +48,19 @@ public final class PacemakerOptions {
     return this;
   }
 
-  /** Another name for options without a value. With none it has no effect. */
+  /** Adds an alias without a value. An alias with no {@code meaning} has no effect. */
   public PacemakerOptions flagAlias(String letter, String name, String... meaning) {
     return valueAlias(letter, name, "", meaning);
   }
 
-  /** Another name for options of which the last takes the value. With none it has no effect. */
+  /** Adds an alias whose value goes to the last option of {@code meaning}, if there is any. */
   public PacemakerOptions valueAlias(
       String letter, String name, String argument, String... meaning) {
     options.addOption(new OptionAlias(letter, name, argument, ImmutableList.copyOf(meaning)));
     return this;
   }
 
-  /** The older names of options that the commands for attributes share. */
+  /** Adds the older option names that the attribute commands share. */
   public PacemakerOptions addOlderNames() {
     return flagAlias("", "get-value", "--query")
         .flagAlias("", "delete-attr", "--delete")
@@ -68,7 +68,7 @@ public final class PacemakerOptions {
         .valueAlias("U", "uname", "NODE", "--node");
   }
 
-  /** The option that all commands have that can write for programs. */
+  /** Adds {@code --output-as} and {@code --output-to}, for commands with XML output. */
   public PacemakerOptions addFormat() {
     options.addOption(OutputFormat.option());
     return value("", OUTPUT_TO, "FILE", "Write the result there; - is standard output.");
@@ -86,7 +86,7 @@ public final class PacemakerOptions {
     return value;
   }
 
-  /** The one of these options that was given: a command does one thing at a time. */
+  /** Requires exactly one of the named options, and returns its name. */
   public static String theOne(CommandLine line, String... names) throws AdminException {
     String given = null;
     for (String name : names) {
@@ -119,7 +119,7 @@ public final class PacemakerOptions {
                     "--" + name + " '" + value + "' is no time", "Write it as 30, 30s or 2min.")));
   }
 
-  /** The names that {@code --pattern} matches. */
+  /** A filter for the names that {@code --pattern} matches. */
   public static Predicate<String> pattern(CommandLine line) throws AdminException {
     String text = needed(line, "pattern");
     PosixPattern pattern =

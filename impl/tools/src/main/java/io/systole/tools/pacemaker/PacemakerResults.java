@@ -7,20 +7,20 @@ import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;
 
-/** Results for programs in Pacemaker's envelope. */
+/** Writes XML results in Pacemaker's envelope. */
 public final class PacemakerResults {
 
   private static final String API_VERSION = "2.30";
 
   private PacemakerResults() {}
 
-  /** Writes a result, and how the command ends. */
+  /** Writes a result and the exit status. */
   public static void print(Context context, List<Element> content, ExitCode code) {
     print(context.terminal(), context.request(), content, code);
   }
 
   /**
-   * Writes a result, and how the command ends.
+   * Writes a result and the exit status.
    *
    * @param request the whole command line
    */
@@ -29,7 +29,7 @@ public final class PacemakerResults {
     print(terminal, request, content, status(code).build());
   }
 
-  /** Writes what there is of a result, and why the command has failed. */
+  /** Writes a partial result, the exit status and the error messages. */
   public static void printFailure(
       Context context, List<Element> content, ExitCode code, String... why) {
     Element.Builder errors = Element.builder("errors");

@@ -2,12 +2,12 @@ package io.systole.tools.pacemaker;
 
 import java.util.List;
 
-/** A command line written as a shell reads it. */
+/** Quotes a command line for a shell. */
 public final class ShellWords {
 
   private ShellWords() {}
 
-  /** The command and its words, those in quotes that a shell would not read as one word. */
+  /** Joins a command and its arguments, and quotes any that a shell would not read as one word. */
   public static String line(String command, List<String> words) {
     StringBuilder line = new StringBuilder(command);
     for (String word : words) {

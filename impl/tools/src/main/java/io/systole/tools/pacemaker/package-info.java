@@ -1,4 +1,4 @@
-/** Pacemaker's own commands, under its names and with its options, for scripts that call them. */
+/** Pacemaker's commands, with their original names and options, for existing scripts. */
 @NullMarked
 package io.systole.tools.pacemaker;
 

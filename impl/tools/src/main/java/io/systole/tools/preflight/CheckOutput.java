@@ -14,11 +14,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The results of the checks for people and for test dashboards. */
+/** Formats the results of the checks as text, or as JUnit XML for test dashboards. */
 final class CheckOutput {
   private CheckOutput() {}
 
-  /** Prints the findings. One that several nodes share is printed once. */
+  /** Prints the findings. A finding that several nodes share is printed once. */
   static void text(CheckResults checks, Terminal terminal) {
     Map<Finding, List<String>> places = new LinkedHashMap<>();
     for (Scope scope : checks.scopes()) {

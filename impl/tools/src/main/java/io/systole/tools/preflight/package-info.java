@@ -1,4 +1,4 @@
-/** {@code systole cluster check}: finds what will hurt a cluster. */
+/** {@code systole cluster check}: finds risks and errors in the set-up of a cluster. */
 @NullMarked
 package io.systole.tools.preflight;
 

@@ -1,4 +1,4 @@
-/** {@code systole rehearse}: which failures stop which service of a configuration. */
+/** {@code systole rehearse}: simulates failures to find those that stop a service. */
 @NullMarked
 package io.systole.tools.rehearse;
 

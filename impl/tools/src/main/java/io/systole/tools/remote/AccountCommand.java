@@ -9,7 +9,7 @@ import io.systole.tools.command.SecretInput;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole remote account}: makes a line for the file of those who may log in. */
+/** {@code systole remote account}: prints a line for the accounts file of remote access. */
 public final class AccountCommand implements Command {
 
   @Override

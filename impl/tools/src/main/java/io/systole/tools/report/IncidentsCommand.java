@@ -26,7 +26,7 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
 
   private static final String FROM = "168h";
 
-  /** The most phases and outages that the list shows of one incident. */
+  /** The most rows per section of an incident in the list. */
   private static final int MAX_ROWS = 30;
 
   @Override
@@ -53,7 +53,7 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
   public Incidents ask(Context context, CommandLine line) throws AdminException {
     boolean one = !line.getArgList().isEmpty();
     String word = one ? context.oneArgument(line, "N") : "1";
-    // An id in a ticket may be older than the usual span.
+    // An id may name an incident older than the default span, so search all times.
     String from = Ints.tryParse(word) == null ? "1970-01-02" : FROM;
     Incidents all = Incidents.read(context, ReportOptions.read(context, line, from));
     if (PictureFile.isAsked(line)) {

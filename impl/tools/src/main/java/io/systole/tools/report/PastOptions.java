@@ -14,7 +14,7 @@ import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** The option {@code --at} with its companions, and the lines that name the basis of its answer. */
+/** Reads {@code --at} and its related options, and prints the source of the answer. */
 public final class PastOptions {
 
   private static final String AT = "at";
@@ -34,9 +34,9 @@ public final class PastOptions {
   }
 
   /**
-   * Whether an earlier time is asked for.
+   * Whether {@code --at} is given.
    *
-   * @param other an option that does not go with it
+   * @param other an option that is refused together with {@code --at}
    */
   public static boolean isAsked(CommandLine line, String other) throws AdminException {
     if (line.hasOption(AT) && line.hasOption(other)) {
@@ -50,7 +50,7 @@ public final class PastOptions {
     return line.hasOption(AT);
   }
 
-  /** Asks the nodes. */
+  /** Asks the nodes for their records of the time in {@code --at}. */
   public static LookBack read(Context context, CommandLine line) throws AdminException {
     return LookBack.at(
         context,
@@ -61,7 +61,7 @@ public final class PastOptions {
             !line.hasOption("no-ssh")));
   }
 
-  /** Prints the first lines of an answer. */
+  /** Prints the time and the source of an answer, and the later events that it omits. */
   public static void printBasis(Context context, Moment moment) {
     Terminal terminal = context.terminal();
     TimelineCommand.warn(context, moment.gaps());

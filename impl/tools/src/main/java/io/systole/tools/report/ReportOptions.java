@@ -65,7 +65,7 @@ final class ReportOptions {
         span, nodes, CommandOptions.values(line, "hide"), limit(line), !line.hasOption("no-ssh"));
   }
 
-  /** The names in {@code --nodes}; none for all nodes. */
+  /** The names in {@code --nodes}. An empty list means all nodes. */
   static List<String> nodes(CommandLine line) {
     return Splitter.onPattern("[ ,]")
         .omitEmptyStrings()

@@ -14,7 +14,7 @@ import io.systole.tools.command.Usage;
 import java.util.stream.Collectors;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole agent ...}: what resources can be made of. These commands need no cluster. */
+/** {@code systole agent ...}: lists and describes agents. These commands need no cluster. */
 public final class AgentCommands {
   private AgentCommands() {}
 

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Set;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole resource create}: a resource without XML. */
+/** {@code systole resource create}: creates a resource from arguments instead of XML. */
 final class CreateCommand implements EditCommand {
 
   @Override
@@ -50,7 +50,7 @@ final class CreateCommand implements EditCommand {
       preview(context, request);
       return ExitCode.OK;
     }
-    // A cluster's CIB warns of what is new. What was wrong before may stop this resource, too.
+    // A live CIB warns only of new problems. Older problems may stop this resource too.
     CibAccess access = context.cib();
     Element before = access.query("");
     ExitCode code = ChangeOutput.run(this, context, line);
@@ -66,7 +66,7 @@ final class CreateCommand implements EditCommand {
     context.terminal().line("created " + request.id() + " (" + request.agent() + ")");
   }
 
-  /** The output stays one document, also on a machine that is no node. */
+  /** Prints the XML with the plan as an XML comment. Outside a node, the plan is omitted. */
   private static void preview(Context context, CreateResource request) throws AdminException {
     String xml = Xml.writeIndented(request.element(context.agentCatalog()));
     List<String> lines;

@@ -48,7 +48,7 @@ public final class ResourceCommands {
                     : id + " is " + described.name() + "d"));
   }
 
-  /** Makes a location constraint of the name that Pacemaker's tools use. */
+  /** A command that creates a location constraint, named as by Pacemaker's tools. */
   private static Command place(
       ActionDescription<Action<ResourceControl.Placed>> described, String score) {
     boolean moves = described.equals(ControlActions.MOVE);

@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole rule}: whether rules hold, and why. */
+/** {@code systole rule}: shows whether rules hold, and why. */
 public final class RuleCommand implements ReadingCommand<RuleResults> {
 
   @Override

@@ -1,4 +1,4 @@
-/** Whether the rules of a configuration hold, and why. */
+/** The command that shows whether the rules of a configuration hold, and why. */
 @NullMarked
 package io.systole.tools.rules;
 

@@ -7,12 +7,12 @@ import io.systole.tools.command.Context;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
 
-/** Where a CIB comes from: a file, standard input, or the running cluster. */
+/** Reads a CIB from a file, standard input or the running cluster. */
 public final class CibSource {
 
   private CibSource() {}
 
-  /** The CIB that {@code -x}, {@code -p} or {@code -L} names; without any, the cluster's. */
+  /** The CIB that {@code -x}, {@code -p} or {@code -L} selects; by default the live CIB. */
   static Element of(Context context, CommandLine line) throws AdminException {
     if (line.hasOption("xml-file")) {
       return SavedCib.read(line.getOptionValue("xml-file"));
@@ -20,14 +20,14 @@ public final class CibSource {
     return line.hasOption("xml-pipe") ? SavedCib.read("-") : live(context);
   }
 
-  /** Where the CIB comes from that the options name. */
+  /** Whether the options select a saved CIB or the live CIB. */
   public static Origin origin(CommandLine line) {
     boolean saved =
         line.hasOption("xml-file") || line.hasOption("xml-pipe") || line.hasOption("cib");
     return saved ? Origin.SAVED : Origin.LIVE;
   }
 
-  /** The CIB of the file that {@code --cib} names; without it, the cluster's. */
+  /** The CIB in the file that {@code --cib} names; by default the live CIB. */
   public static Element named(Context context, CommandLine line) throws AdminException {
     return line.hasOption("cib") ? SavedCib.read(line.getOptionValue("cib")) : live(context);
   }

@@ -20,7 +20,7 @@ import org.apache.commons.cli.Options;
 import org.apache.commons.cli.ParseException;
 import org.apache.commons.cli.UnrecognizedOptionException;
 
-/** Pacemaker's {@code crm_simulate}, by its own name and with its own options. */
+/** The entry point of Pacemaker's {@code crm_simulate}, with its original options. */
 public final class CrmSimulate {
 
   private static final String NAME = "crm_simulate";

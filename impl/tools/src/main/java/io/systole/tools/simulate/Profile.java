@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 
-/** Times how long plans take, for all the CIBs in a folder. */
+/** Measures the planning time of each CIB in a folder. */
 final class Profile {
 
   private static final int MAX_REPETITIONS = 100_000;

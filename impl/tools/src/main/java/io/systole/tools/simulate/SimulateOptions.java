@@ -18,7 +18,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
-/** The options of {@code crm_simulate}, and what a simulation is asked for by them. */
+/** Defines the options of {@code crm_simulate}, and turns them into a simulation request. */
 final class SimulateOptions {
 
   private final Options options = new Options();

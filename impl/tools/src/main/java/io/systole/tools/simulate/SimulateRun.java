@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one simulation as a command line asks, and writes the files that it names. */
+/** Runs the simulation that a command line requests, and writes the requested files. */
 final class SimulateRun {
 
   private final Context context;
@@ -38,7 +38,7 @@ final class SimulateRun {
   }
 
   /**
-   * Runs it.
+   * Runs the simulation, and prints its report.
    *
    * @param words the command line as it was given
    */
@@ -59,7 +59,7 @@ final class SimulateRun {
     return exitCode(outcome.end());
   }
 
-  /** The same without printing. A CIB that cannot be used is a failure. */
+  /** Runs the simulation without printing. An unusable CIB causes an exception. */
   SimulationResult ask(String words) throws AdminException {
     Request request = SimulateOptions.request(line, words, Instant.now().getEpochSecond());
     Element cib = CibSource.of(context, line);
@@ -67,7 +67,7 @@ final class SimulateRun {
         request.origin() == Origin.LIVE
             ? context.cib().askIfRestricted(new SimulationResult.Simulated(request))
             : Optional.empty();
-    // A part of a valid CIB need not be valid.
+    // A user with access lists sees only a part of the CIB, which need not be valid.
     Optional<String> refusal = real.isEmpty() ? refusal(cib) : Optional.empty();
     if (refusal.isPresent()) {
       throw new AdminException(Kind.CONFIGURATION, refusal.get(), "See systole verify.");
@@ -76,7 +76,10 @@ final class SimulateRun {
     return real.isEmpty() || real.get().hasFactsOf(own) ? own : corrected(own, real.get(), request);
   }
 
-  /** Scores, XML and files cannot be filtered, so they stay those of the user's part. */
+  /**
+   * Uses the result of the whole CIB. Scores, XML and files cannot be filtered, so they still come
+   * from the part that the user may read.
+   */
   private SimulationResult corrected(SimulationResult own, SimulationResult real, Request request) {
     boolean unfiltered =
         request.scores() || request.utilization() || !request.xmlFor().isEmpty() || hasReportFile();
@@ -143,7 +146,7 @@ final class SimulateRun {
     if (line.hasOption("in-place") && line.hasOption("xml-file")) {
       save("xml-file", () -> Xml.writeBare(output));
     } else if (line.hasOption("in-place") && !line.hasOption("xml-pipe") && context.isOfFile()) {
-      // Never the running cluster, which would believe what was only simulated.
+      // Only a file is updated: a live cluster would take the simulated state as real.
       CibAccess access = context.cib();
       if (context.environment(CibAccess.USER_VARIABLE).isEmpty()) {
         access.overwrite(output);
@@ -153,7 +156,7 @@ final class SimulateRun {
     }
   }
 
-  /** Writes in place: front ends hold the file open. */
+  /** Overwrites the file in place, because front ends hold it open. */
   private void save(String option, Supplier<String> content) throws AdminException {
     String name = line.getOptionValue(option);
     if (name == null) {

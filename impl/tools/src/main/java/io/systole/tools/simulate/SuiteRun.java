@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** Runs all cases of a suite in this process and writes what results. */
+/** Runs all cases of a suite in this process, and writes the results. */
 final class SuiteRun {
 
   private SuiteRun() {}

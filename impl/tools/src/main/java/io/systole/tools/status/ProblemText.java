@@ -6,14 +6,14 @@ import io.systole.tools.command.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Problems for people. */
+/** Formats the cluster's problems as text. */
 public record ProblemText(Terminal terminal) {
-  /** Further problems have only their headlines. */
+  /** The most problems that are shown with details. The rest show only a headline. */
   private static final int MAX_DETAILED = 10;
 
   private static final String INDENT = "      ";
 
-  /** An empty line, a title and the problems that no other section shows; nothing without any. */
+  /** The section for the problems that no other section shows; empty if there are none. */
   public List<String> section(List<Problem> all) {
     List<Problem> problems = all.stream().filter(ProblemText::hasNoSection).toList();
     if (problems.isEmpty()) {

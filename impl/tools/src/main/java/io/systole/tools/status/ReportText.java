@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The status for people, followed by each further section that has something to report. */
+/** Formats a status report as text: the summary, followed by all non-empty sections. */
 final class ReportText {
 
   private static final int NAME_WIDTH = 24;
@@ -56,7 +56,7 @@ final class ReportText {
                 .map(one -> name(PlainText.line(one.resource())) + one.text())));
     text.section("Failover", failovers(report.failovers()));
     text.section("Fail counts", report.failCounts().stream().map(text::failCount));
-    // Other bans are part of the design of the cluster. These are easily forgotten.
+    // Only manual bans are shown, since they are easily forgotten. Others are by design.
     text.section(
         "Bans by hand",
         report.bans().stream()
@@ -74,7 +74,7 @@ final class ReportText {
     return text.lines;
   }
 
-  /** A long list would hide the services that cannot fail over. */
+  /** Shortens a long list, which would hide the services that cannot fail over. */
   private static Stream<String> failovers(List<Failover> all) {
     List<Failover> possible = all.stream().filter(Failover::isPossible).toList();
     if (possible.size() <= MAX_FAILOVERS) {
@@ -94,7 +94,7 @@ final class ReportText {
     return name(one.service()) + one.text();
   }
 
-  /** The highest alarm also stands below the headline. Other sections show the notices. */
+  /** Adds the problems. {@code TOO_MANY}, the highest alarm, also appears below the headline. */
   private void problems(List<Problem> problems) {
     lines.addAll(
         1,

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The configuration of a resource for people. It has no password. */
+/** Formats the configuration of a resource as text, with passwords hidden. */
 final class ResourceText {
 
   private static final String INDENT = "  ";

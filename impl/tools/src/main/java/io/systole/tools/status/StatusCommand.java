@@ -30,9 +30,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.commons.cli.CommandLine;
 import org.jspecify.annotations.Nullable;
 
-/** {@code systole status}: what runs where. */
+/** {@code systole status}: shows the nodes, and where the resources run. */
 public final class StatusCommand implements ReadingCommand<StatusReport>, LooksBack {
-  /** How often {@code --watch} renews the times of running operations. */
+  /** How often {@code --watch} refreshes the elapsed times of running operations. */
   private static final Duration REDRAW = Duration.ofSeconds(5);
 
   private static final DateTimeFormatter CLOCK =
@@ -155,7 +155,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, LooksB
     @Override
     public synchronized void draw(Element cib) throws AdminException {
       StatusReport report;
-      // Each question opens connections, which must not outlast it.
+      // A new session per drawing, so that the query's connections are closed afterwards.
       try (Session session = new Session(context.configurationFile(), context.caller())) {
         report = StatusReport.of(session, session.cib(), cib);
       }
@@ -173,7 +173,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, LooksB
     }
   }
 
-  /** Text takes the place of the last status. JSON is one more line. */
+  /** Text output replaces the previous status. JSON output appends a line. */
   private void show(Context context, CommandLine line, StatusReport report) {
     Terminal terminal = context.terminal();
     if (JsonOutput.isAsked(line)) {

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The status for people. */
+/** Formats the summary of the cluster's status as text. */
 public final class SummaryText {
 
   private static final int NAME_WIDTH = 24;
@@ -31,13 +31,13 @@ public final class SummaryText {
     this(terminal, ZoneId.systemDefault());
   }
 
-  /** Shows times as clocks in {@code zone} do. */
+  /** Shows times in the given time zone. */
   SummaryText(Terminal terminal, ZoneId zone) {
     this.terminal = terminal;
     this.zone = zone;
   }
 
-  /** The status as lines, without a line end. */
+  /** The status as lines, without line terminators. */
   public ImmutableList<String> lines(ClusterStatus status) {
     ImmutableList.Builder<String> lines = ImmutableList.builder();
     lines.add(headline(status));

@@ -13,7 +13,7 @@ import io.systole.xml.Element;
 import java.util.Map;
 import java.util.Optional;
 
-/** The status for programs, in Pacemaker's words as far as it has them. */
+/** Formats the cluster's status as XML, with Pacemaker's names where they exist. */
 public final class SummaryXml {
 
   private SummaryXml() {}

@@ -39,7 +39,7 @@ public final class StoreAcceptCommand implements Command {
     } else if (line.hasOption("dry-run")) {
       terminal.line("Nothing was changed.");
     } else {
-      // In a script the command itself is the consent.
+      // A script gets no prompt: running the command counts as consent.
       if (Confirmation.canAsk() && status.waitsFor("needs-consent")) {
         Confirmation.require(
             line,

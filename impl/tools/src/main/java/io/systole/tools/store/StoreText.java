@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The condition of the store for people. */
+/** Formats the status of the store as text. */
 public record StoreText(Terminal terminal) {
   private static final int NAME_WIDTH = 24;
 

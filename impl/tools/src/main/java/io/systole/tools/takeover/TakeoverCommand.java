@@ -99,7 +99,7 @@ public final class TakeoverCommand implements Command {
     context.terminal().document(Xml.writeBare(Element.of("trial").withChildren(found)));
   }
 
-  /** The problems that a node finds itself. Warnings are printed. */
+  /** The blocking problems that a node's trial has found. Warnings are printed instead. */
   private static List<String> problems(Takeover takeover, NodeShell node, Element trial) {
     List<String> problems = new ArrayList<>();
     for (Element found : trial.children()) {
@@ -113,7 +113,7 @@ public final class TakeoverCommand implements Command {
     return problems;
   }
 
-  /** Pacemaker cannot connect to {@code systoled remote}. */
+  /** Finds the nodes that run {@code systoled remote}, to which Pacemaker cannot connect. */
   private static List<String> ownRemoteNodes(Takeover takeover, Element cib) throws AdminException {
     List<String> found = new ArrayList<>();
     for (Node node : Services.present(cib).nodes()) {
@@ -175,7 +175,7 @@ public final class TakeoverCommand implements Command {
     }
     if (to == Manager.PACEMAKER) {
       obstacles.addAll(ownRemoteNodes(takeover, cib));
-      // Pacemaker's own schemas are set aside now, so its list of them has to do.
+      // Pacemaker's own schema files are set aside now, with the suffix .pacemaker.
       String schema = cib.attribute("validate-with", "");
       if (takeover
           .here()

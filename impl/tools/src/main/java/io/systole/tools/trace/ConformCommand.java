@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole trace conform}: whether another program follows a protocol. */
+/** {@code systole trace conform}: tests whether another program follows a protocol. */
 public final class ConformCommand implements Command {
 
   @Override

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole trace diagram}: a trace as a picture. */
+/** {@code systole trace diagram}: draws a trace as a sequence diagram. */
 public final class DiagramCommand implements Command {
 
   /** A diagram with more rows is unreadable. */

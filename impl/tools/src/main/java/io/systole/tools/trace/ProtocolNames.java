@@ -4,7 +4,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.conformance.Protocol;
 
-/** Protocols on the command line. */
+/** Parses the names of protocols on the command line. */
 final class ProtocolNames {
 
   static final String ALL = "election, join, transition, cib or fencing";
@@ -17,7 +17,7 @@ final class ProtocolNames {
     return Protocol.named(word).orElseThrow(() -> unknown(word, TRACED));
   }
 
-  /** A protocol that the suite has. */
+  /** Parses the name of a protocol that the conformance suite covers. */
   static Protocol inSuite(String word) throws AdminException {
     return Protocol.named(word)
         .filter(Protocol.IN_SUITE::contains)

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
-/** {@code systole trace record}: the traces of a running cluster, as one. */
+/** {@code systole trace record}: merges the traces of a running cluster into one file. */
 public final class RecordCommand implements Command {
 
   private static final Option OUTPUT =
@@ -90,7 +90,7 @@ public final class RecordCommand implements Command {
     return folder.get().toString();
   }
 
-  /** The span that was asked for; nothing ends it early but the end of this program. */
+  /** Sleeps for the given time. */
   private static void pause(Duration span) throws AdminException {
     try {
       boolean _ = new CountDownLatch(1).await(span.toMillis(), TimeUnit.MILLISECONDS);

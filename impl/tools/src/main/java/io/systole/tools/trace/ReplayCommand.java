@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
-/** {@code systole trace replay}: a trace step by step, with what changed. */
+/** {@code systole trace replay}: prints a trace step by step, with the changes of state. */
 public final class ReplayCommand implements Command {
 
   private static final Option STATE =

@@ -11,7 +11,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
-/** Which steps of a trace a command is about. */
+/** A filter for the steps of a trace: by node, machine and range of step numbers. */
 record Selection(String node, String machine, long from, long to) {
 
   static Options options() {
@@ -58,9 +58,9 @@ record Selection(String node, String machine, long from, long to) {
   }
 
   /**
-   * All steps of the traces that were named, in one order.
+   * All steps of the named traces, merged into one sequence.
    *
-   * @throws AdminException if they are no good traces
+   * @throws AdminException if a trace is invalid
    */
   static ImmutableList<TraceStep> steps(List<String> names) throws AdminException {
     ImmutableList<String> lines = TraceFiles.of(names).merged();

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A sequence diagram: a line of life for each machine of each node, a row for each step, and an
- * arrow for each message from the step that sent it to the step that received it. Refused events
- * are hollow, faults go across.
+ * A sequence diagram: a lifeline for each machine of each node, a row for each step, and an arrow
+ * for each message from the step that sent it to the step that received it. A refused event is a
+ * hollow dot, and a fault is a line across the diagram.
  */
 final class SequenceDiagram {
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * The traces that a command line names: files, and folders with files that end in {@code .ndjson}.
  *
- * @param files in the order of the names
+ * @param files the trace files, in the sequence of the command line
  */
 record TraceFiles(ImmutableList<Path> files) {
 
@@ -77,13 +77,13 @@ record TraceFiles(ImmutableList<Path> files) {
     }
   }
 
-  /** All traces as one. */
+  /** The lines of all traces, merged into one trace. */
   ImmutableList<String> merged() throws AdminException {
     ImmutableList<ImmutableList<String>> traces = read();
     return traces.size() == 1 ? traces.getFirst() : merge(traces);
   }
 
-  /** All traces as one, without what a process that still runs has not written to its end. */
+  /** Merges all traces, without the last lines that running processes have not finished. */
   ImmutableList<String> soFar() throws AdminException {
     List<ImmutableList<String>> traces = new ArrayList<>();
     for (Path file : files) {
@@ -123,7 +123,7 @@ record TraceFiles(ImmutableList<Path> files) {
         Kind.NO_INPUT, path + " can't be read: " + reason, "Name a trace that is there.");
   }
 
-  /** Without the byte-order mark that some editors write. */
+  /** Reads a file, without the byte-order mark that some editors write. */
   private static String text(Path file) throws IOException {
     String text = Files.readString(file);
     return text.startsWith("\uFEFF") ? text.substring(1) : text;

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A line of a trace as a person reads it.
+ * A parsed line of a trace, prepared for display.
  *
  * @param index the line's number
  * @param who node, machine and, after a restart, incarnation; empty for a fault
  * @param action the event's or the fault's name
- * @param cause in words
- * @param awaits the message that led to it
- * @param refused why nothing followed, or empty
+ * @param cause a description of the event's cause
+ * @param awaits the message that caused the step
+ * @param refused the reason why the event was refused, or the empty string
  */
 record TraceStep(
     String index,
@@ -33,7 +33,7 @@ record TraceStep(
     ImmutableList<Json> effects,
     String refused) {
 
-  /** A machine of a node in one life of its process. */
+  /** A state machine on a node, in one incarnation of its process. */
   record Who(String node, String machine, String incarnation) {
 
     static final Who NOBODY = new Who("", "", "");
@@ -48,7 +48,7 @@ record TraceStep(
     }
   }
 
-  /** The steps and faults of a trace whose form was found good. */
+  /** The steps and faults of a trace that has already been validated. */
   static ImmutableList<TraceStep> all(List<String> lines) throws AdminException {
     ImmutableList.Builder<TraceStep> steps = ImmutableList.builder();
     for (String line : lines.subList(Math.min(1, lines.size()), lines.size())) {
@@ -102,7 +102,7 @@ record TraceStep(
     return !who.isSomebody();
   }
 
-  /** The kind of message that the step is about, if its event has one. */
+  /** The type of the message in the step's event, or the empty string. */
   String messageType() {
     return text(members(members(args).get("message")).get("type"));
   }

@@ -35,7 +35,7 @@ import java.util.Set;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
-/** {@code systole trace validate}: whether a trace is one that a run has written. */
+/** {@code systole trace validate}: checks that traces are complete and unaltered. */
 public final class ValidateCommand implements ReadingCommand<ValidateCommand.Verdicts> {
 
   private static final Option TOGETHER =
@@ -154,7 +154,7 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
     return verdicts.build();
   }
 
-  /** A trace whose form is wrong is not checked further. */
+  /** Checks the traces against the specifications. Malformed traces are skipped. */
   private static ImmutableList<Verdict> specified(
       List<Verdict> verdicts, TraceFiles files, Set<Protocol> protocols, boolean together)
       throws AdminException {
@@ -175,7 +175,7 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
           all.set(i, verdict.with(ofSteps, ofRuns.get(verdict.name())));
         }
       }
-      // The line for all files together must not read OK below a problem.
+      // Drop the verdict "all together" if it would show OK although a file has a problem.
       if (all.size() > files.files().size()
           && !all.stream().allMatch(Verdict::isGood)
           && all.getLast().isGood()) {
@@ -195,7 +195,7 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
     return ImmutableList.copyOf(all);
   }
 
-  /** The files of single roles are one run. Any other file is a run of its own. */
+  /** Checks whole runs. Traces of single roles form one run; any other trace is its own run. */
   private static ImmutableListMultimap<String, TraceProblem> ofRuns(
       Map<String, List<String>> traces, boolean together) throws JsonException {
     ImmutableListMultimap.Builder<String, TraceProblem> problems = ImmutableListMultimap.builder();

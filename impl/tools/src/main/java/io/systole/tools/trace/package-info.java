@@ -1,4 +1,4 @@
-/** {@code systole trace}: what every machine of a cluster did, step by step. */
+/** {@code systole trace}: records, checks and shows the steps of all state machines. */
 @NullMarked
 package io.systole.tools.trace;
 

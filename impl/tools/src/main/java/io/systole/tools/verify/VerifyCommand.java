@@ -16,7 +16,7 @@ import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
-/** {@code systole verify}: whether configurations in files can be used. */
+/** {@code systole verify}: checks whether configuration files are valid. */
 public final class VerifyCommand implements ReadingCommand<Verdicts> {
 
   private static final Option SCHEMA_ONLY =

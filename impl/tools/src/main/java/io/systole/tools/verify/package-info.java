@@ -1,4 +1,4 @@
-/** Checks configurations that lie in files. */
+/** Checks configuration files. */
 @NullMarked
 package io.systole.tools.verify;
 

@@ -15,7 +15,7 @@ import io.systole.xml.Xml;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole diagram}: resources, constraints and nodes as a picture. */
+/** {@code systole diagram}: draws resources, constraints and nodes. */
 public final class DiagramCommand implements ReadingCommand<ResourceGraph> {
 
   @Override

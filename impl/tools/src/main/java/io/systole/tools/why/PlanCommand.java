@@ -20,7 +20,7 @@ import io.systole.xml.Element;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole plan --with FILE}: what a change to the CIB would do, before it is made. */
+/** {@code systole plan --with FILE}: previews the effect of a change to the CIB. */
 public final class PlanCommand implements ReadingCommand<PlanPreview> {
 
   @Override

@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
-/** {@code systole why RESOURCE [on NODE]}: why a resource is where it is, or is not. */
+/** {@code systole why RESOURCE [on NODE]}: explains the placement of a resource. */
 public final class WhyCommand implements ReadingCommand<Reasons>, LooksBack {
 
   static final Option CIB =

@@ -12,7 +12,7 @@ import io.systole.xml.Xml;
 import java.util.List;
 import java.util.Optional;
 
-/** An explanation as text: the answer, the scores of each node, and what decided. */
+/** Formats an explanation as text: answer, node scores, and the deciding configuration. */
 final class WhyText {
 
   private static final int SCORE_WIDTH = 9;

@@ -1,4 +1,4 @@
-/** Why the cluster does what it does, and what it would do if its configuration were changed. */
+/** The commands that explain the cluster's decisions, and preview a change. */
 @NullMarked
 package io.systole.tools.why;
 

@@ -78,8 +78,8 @@ public final class AttributeTool implements PacemakerCommand {
   /**
    * The attribute that a command refers to.
    *
-   * @param names whether a pair's name is meant
-   * @param name what a new one is called
+   * @param names selects the name-value pairs that the command applies to
+   * @param name the name for a newly created attribute
    */
   private record Asked(AttributeHome home, Predicate<Element> names, String name, Answer answer) {}
 
@@ -102,7 +102,7 @@ public final class AttributeTool implements PacemakerCommand {
     return answer.end(ExitCode.OK);
   }
 
-  /** Runs it for a command that is a short form of this one. */
+  /** Runs {@code crm_attribute} on behalf of a wrapper, such as {@code crm_standby}. */
   ExitCode run(Context context, List<String> arguments) throws AdminException {
     try {
       return run(context, new DefaultParser().parse(options(), arguments.toArray(String[]::new)));
@@ -132,7 +132,7 @@ public final class AttributeTool implements PacemakerCommand {
     if (value != null) {
       try {
         set(access, line, asked, value);
-        // A person at a terminal gets all warnings of the cluster's CIB.
+        // An interactive user of a live cluster already gets all warnings about the CIB.
         if (!(access.isLive() && context.caller().takesAdvice())) {
           OptionRules.warning(asked.home().scope(), asked.name(), value)
               .ifPresent(context.caller().notices());
@@ -246,14 +246,14 @@ public final class AttributeTool implements PacemakerCommand {
     }
   }
 
-  /** Lists the pairs that have one name. */
+  /** Lists the name-value pairs that share an ambiguous name. */
   public static void reportSeveral(Answer answer, String name, List<Element> pairs) {
     answer.note("Multiple attributes match name=" + name);
     pairs.forEach(pair ->
         answer.note("  Value: " + pair.attribute("value", "") + " \t(id=" + pair.id() + ")"));
   }
 
-  /** The attribute manager may have a value of that name that is not in the CIB yet. */
+  /** Uses a given name without a lookup: the attribute may not have reached the CIB yet. */
   private static void setTransient(CibAccess access, Asked asked, Optional<String> value)
       throws AdminException {
     List<String> names =

@@ -22,7 +22,7 @@ final class HomeOptions {
 
   private HomeOptions() {}
 
-  /** The home that the options name. An attribute without a node is one of the local node. */
+  /** The place of the attribute, by the options. The node defaults to the local node. */
   static AttributeHome home(Context context, CommandLine line, Element cib) throws AdminException {
     String node = line.getOptionValue("node", "");
     String only = line.getOptionValue("set-name", "");

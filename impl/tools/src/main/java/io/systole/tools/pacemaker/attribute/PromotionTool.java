@@ -11,8 +11,8 @@ import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /**
- * {@code crm_master}: the promotion score of a resource on a node. Older agents call it; it is the
- * same as {@code crm_attribute --promotion}.
+ * {@code crm_master}: reads and sets the promotion score of a resource on a node. Older agents call
+ * this equivalent of {@code crm_attribute --promotion}.
  */
 public final class PromotionTool implements PacemakerCommand {
 

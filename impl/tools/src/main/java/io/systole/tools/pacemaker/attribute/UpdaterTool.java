@@ -26,8 +26,8 @@ import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /**
- * {@code attrd_updater}: transient attributes of nodes, which agents keep. It asks the attribute
- * manager, which has a new value before the CIB does.
+ * {@code attrd_updater}: reads and sets the transient node attributes that agents maintain. It asks
+ * the attribute manager, which has a new value before the CIB does.
  */
 public final class UpdaterTool implements PacemakerCommand {
 
@@ -74,7 +74,7 @@ public final class UpdaterTool implements PacemakerCommand {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    // As in Pacemaker the last command counts. OpenStack's fence agents rely on that.
+    // As in Pacemaker, the last command wins. OpenStack's fence agents rely on that.
     Optional<Option> command =
         Streams.findLast(
             Arrays.stream(line.getOptions())
@@ -99,7 +99,7 @@ public final class UpdaterTool implements PacemakerCommand {
     }
   }
 
-  /** Sets the value, or deletes the attribute if there is none. */
+  /** Sets the value, or deletes the attribute if {@code value} is empty. */
   private static void change(Context context, CommandLine line, Optional<String> value)
       throws AdminException {
     String node = node(context, line);
@@ -134,7 +134,7 @@ public final class UpdaterTool implements PacemakerCommand {
         line.hasOption("private"), PacemakerOptions.time(line, "delay").map(Duration::toMillis));
   }
 
-  /** The names that a change is about. An update by name needs no query. */
+  /** The names of the attributes to change. An update by name needs no query. */
   private static ImmutableList<String> changed(
       Context context, CommandLine line, String node, boolean deletes) throws AdminException {
     if (!line.hasOption("pattern")) {
@@ -142,7 +142,7 @@ public final class UpdaterTool implements PacemakerCommand {
       if (line.hasOption("utilization")) {
         return ImmutableList.of(UtilizationAttributes.attribute(name));
       }
-      // A query shows a utilization under its name, so a deletion ends it too.
+      // A query also shows a utilization of this name, so a deletion removes it too.
       return deletes && known(context, line, node).stream().anyMatch(UpdaterTool::isUtilization)
           ? ImmutableList.of(name, UtilizationAttributes.attribute(name))
           : ImmutableList.of(name);
@@ -152,7 +152,7 @@ public final class UpdaterTool implements PacemakerCommand {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The attributes that are meant and have a value; of all nodes where {@code node} is empty. */
+  /** The attributes that the options select. An empty {@code node} means all nodes. */
   private static ImmutableList<Element> known(Context context, CommandLine line, String node)
       throws AdminException {
     return meant(context.cluster().attributes(), line, node);

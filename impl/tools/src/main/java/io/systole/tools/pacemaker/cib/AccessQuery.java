@@ -16,8 +16,9 @@ import java.util.List;
 import org.apache.commons.cli.CommandLine;
 
 /**
- * {@code cibadmin --query --user USER --show-access}: what a user might do with the CIB if the
- * lists were on. It is worked out here, of the whole CIB, which the asker has to be allowed to see.
+ * {@code cibadmin --query --user USER --show-access}: shows a user's rights on the CIB as if the
+ * access lists were enabled. The command computes the rights itself, so the caller must be allowed
+ * to read the whole CIB.
  */
 final class AccessQuery {
 
@@ -65,7 +66,7 @@ final class AccessQuery {
                 "Give color, text, namespace or auto."));
   }
 
-  /** Where in the CIB what is asked for stands. */
+  /** The position of the requested element, as child indexes from the CIB's root. */
   private static List<Integer> place(Cib cib, CommandLine line) throws AdminException {
     String path = line.getOptionValue("xpath");
     String scope = line.getOptionValue("scope", "");

@@ -34,7 +34,7 @@ public final class CibTool implements PacemakerCommand {
   private static final String FAILED = "CIB API call failed: ";
   private static final String OUTPUT = "output";
 
-  /** How often other changes may come before a patchset without versions. */
+  /** The most attempts to apply a patchset without versions, if other changes intervene. */
   private static final int MAX_PATCH_TRIES = 50;
 
   private static final ImmutableList<String> COMMANDS =
@@ -53,7 +53,7 @@ public final class CibTool implements PacemakerCommand {
           "md5-sum",
           "md5-sum-versioned");
 
-  /** How long such a patch waits for a fencing. DRBD's handler does not repeat a refused one. */
+  /** The longest wait of a versioned patch for a fencing. DRBD's handler does not retry. */
   private static final Duration VERSIONED_PATCH = Duration.ofMinutes(5);
 
   @Override
@@ -244,10 +244,7 @@ public final class CibTool implements PacemakerCommand {
     answer.add(sum, Element.of("md5-sum", "digest", sum));
   }
 
-  /**
-   * Upgrades the CIB and prints every change. The history keeps the old one ({@code systole cib
-   * log}).
-   */
+  /** Upgrades the CIB and prints every change. The old CIB stays in {@code systole cib log}. */
   private static void upgrade(Context context, CommandLine line) throws AdminException {
     Element old = context.cib().query("");
     Upgraded upgraded = Upgrading.upgrade("the CIB", old);
@@ -289,7 +286,7 @@ public final class CibTool implements PacemakerCommand {
     }
   }
 
-  /** Of a whole CIB only the section is meant that the scope names. */
+  /** If the document is a whole CIB, returns only the section that {@code --scope} names. */
   private static Element meant(CommandLine line, Element document) {
     String scope = line.getOptionValue("scope", "");
     return document.is("cib")
@@ -313,7 +310,7 @@ public final class CibTool implements PacemakerCommand {
                 .plus(document));
   }
 
-  /** The way to what has the document's name and all of its attributes. */
+  /** An XPath for the elements with the document's name and all of its attributes. */
   private static String likeness(CommandLine line, Element document) {
     CibSection section = CibSection.of(line.getOptionValue("scope", "")).orElse(CibSection.WHOLE);
     StringBuilder path = new StringBuilder("/cib");
@@ -329,7 +326,7 @@ public final class CibTool implements PacemakerCommand {
     return path.toString();
   }
 
-  /** Without --allow-create the document's own element has to be there; what is in it need not. */
+  /** Without --allow-create, the document's root element must exist; its children need not. */
   private static void needed(Context context, String section, Element document)
       throws AdminException {
     Element there = context.cib().query(section);

@@ -86,7 +86,7 @@ public final class DiffTool implements PacemakerCommand {
     }
     answer.addDocument(
         "patchset", line.hasOption("cib") ? diff.with("digest", Documents.digest(after)) : diff);
-    // Scripts for Pacemaker read from the exit status whether two CIBs differ.
+    // As in Pacemaker, the exit status shows scripts that the two CIBs differ.
     return answer.end(ExitCode.ERROR);
   }
 }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A patchset for people, as Pacemaker prints it. */
+/** Formats a patchset as readable text, as Pacemaker does. */
 final class PatchText {
   private PatchText() {}
 

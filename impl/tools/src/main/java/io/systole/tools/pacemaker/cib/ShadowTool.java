@@ -24,8 +24,8 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /**
- * {@code crm_shadow}: copies of the CIB to try changes on. No shell is started for a copy, as
- * Pacemaker's command does without {@code --batch}: it prints which variable to set.
+ * {@code crm_shadow}: manages copies of the CIB for trying out changes. Pacemaker's command starts
+ * a shell unless {@code --batch} is given. This command only prints the variable to set.
  */
 public final class ShadowTool implements PacemakerCommand {
 
@@ -257,7 +257,7 @@ public final class ShadowTool implements PacemakerCommand {
             + "\n");
   }
 
-  /** The version is the cluster's to count, so that no other change in between is lost unseen. */
+  /** The cluster assigns the version, so that no concurrent change is lost unnoticed. */
   private static void commit(Context context, CommandLine line, ShadowCopy copy)
       throws AdminException {
     Element cib = read(copy);
@@ -274,7 +274,7 @@ public final class ShadowTool implements PacemakerCommand {
     context.originalCib().edit(replace);
   }
 
-  /** Scripts compare the message for a missing copy. */
+  /** Reads the copy. The error for a missing copy is terse, because scripts match it. */
   private static Element read(ShadowCopy copy) throws AdminException {
     try {
       return copy.read();

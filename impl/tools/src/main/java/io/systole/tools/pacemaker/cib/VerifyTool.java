@@ -27,7 +27,7 @@ import java.util.Map;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** {@code crm_verify}: whether a configuration can be used. */
+/** {@code crm_verify}: checks whether a configuration is valid. */
 public final class VerifyTool implements PacemakerCommand {
 
   private static final String INVALID = "Configuration invalid";
@@ -85,7 +85,7 @@ public final class VerifyTool implements PacemakerCommand {
     return code;
   }
 
-  /** The findings. Front ends know Pacemaker's words for some. */
+  /** The findings as text. Some use Pacemaker's wording, which front ends recognize. */
   private static List<String> lines(Element cib, Verdict verdict) {
     Map<Finding, UnpromotableClone> clones = new LinkedHashMap<>();
     UnpromotableClone.all(cib).forEach(clone -> clones.put(clone.finding(), clone));

@@ -23,7 +23,7 @@ import org.apache.commons.cli.Options;
 
 /**
  * {@code dlm_stonith}: the fence agent that {@code dlm_controld} runs for a lost node. DLM gives
- * that node's locks to others as soon as it ends with status 0.
+ * that node's locks to other nodes as soon as the agent exits with status 0.
  */
 public final class DlmFencingTool implements PacemakerCommand {
 
@@ -33,8 +33,9 @@ public final class DlmFencingTool implements PacemakerCommand {
   /**
    * A fencing request from DLM.
    *
-   * @param node Corosync's id
-   * @param failTime in seconds since 1970; without it no earlier fencing counts
+   * @param node the node's id in Corosync
+   * @param failTime when the node failed, in seconds since 1970; if empty, no earlier fencing
+   *     counts
    */
   record Request(long node, Optional<Long> failTime) {
 
@@ -48,7 +49,7 @@ public final class DlmFencingTool implements PacemakerCommand {
 
     /**
      * Whether the node was turned off or rebooted since it failed. A jump of the clock can only
-     * cause one more fencing, or let one count that is older than the failure but still valid.
+     * cause an extra fencing, or accept a fencing that is older than the failure but still valid.
      */
     boolean isMetBy(ValidFencing fencing, Instant now) {
       return !fencing.action().equals("on")
@@ -113,7 +114,7 @@ public final class DlmFencingTool implements PacemakerCommand {
     return ExitCode.OK;
   }
 
-  /** The lock manager prints an id as a signed number of 32 bits. */
+  /** Finds a node by id. Ids are compared as signed 32-bit numbers, as DLM prints them. */
   private static String nameOf(Context context, long id) throws AdminException {
     for (NodeConfiguration.Member member : context.configuration().engine().members()) {
       if ((int) member.id() == (int) id) {

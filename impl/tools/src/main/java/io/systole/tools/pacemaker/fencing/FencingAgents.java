@@ -63,10 +63,10 @@ final class FencingAgents {
   }
 
   /**
-   * Has an agent check parameters.
+   * Has an agent validate the parameters of a device.
    *
-   * @param device as which secrets are looked up
-   * @param quiet whether the exit code is all that is wanted
+   * @param device the device, under whose id secrets are looked up
+   * @param quiet whether to print nothing and only return the exit code
    */
   ExitCode validate(FenceDevice device, Duration timeout, boolean quiet) throws AdminException {
     ImmutableSortedMap<String, String> parameters;

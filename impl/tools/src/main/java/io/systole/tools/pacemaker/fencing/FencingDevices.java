@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
-/** The devices that this node's fencer knows: shows them, and changes them by hand. */
+/** Shows and changes the devices that are registered with this node's fencer. */
 final class FencingDevices {
 
   private static final Kind REGISTERED =
@@ -45,7 +45,7 @@ final class FencingDevices {
     this.timeout = timeout;
   }
 
-  /** All devices, or with a target those that can fence it. */
+  /** Lists the devices that can fence the target, or all devices if the target is empty. */
   void list(String target) throws AdminException {
     Element question = timed("fence-devices");
     List<String> names =
@@ -63,7 +63,7 @@ final class FencingDevices {
     return cluster.fencer(question).children("fence-device");
   }
 
-  /** The nodes that the configuration names for a device, or else those that its agent lists. */
+  /** Lists a device's configured targets, or else the targets that its agent reports. */
   void listTargets(String device) throws AdminException {
     List<String> configured =
         known(timed("fence-devices")).stream()
@@ -79,7 +79,7 @@ final class FencingDevices {
             : configured);
   }
 
-  /** Whether a device answers. One that cannot be monitored may still list its targets. */
+  /** Checks that a device answers. If its monitor fails, listing its targets is enough. */
   void query(String device) throws AdminException {
     Element answer = test(device, "monitor");
     if (!isOk(answer)) {
@@ -140,7 +140,7 @@ final class FencingDevices {
     output.done();
   }
 
-  /** One level for each node that the target means; the fencer knows nodes by name alone. */
+  /** One level per node that matches the target, since the fencer knows nodes only by name. */
   private ImmutableList<Element> levels(String target, String index) throws AdminException {
     ImmutableList<Element> levels =
         nodes(target).stream()

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Shows what was fenced, as Pacemaker does. */
+/** Prints the fencing history in Pacemaker's format. */
 final class FencingEvents {
 
   private static final Kind HISTORY = new Kind("Fencing history", "event", "events");
@@ -32,7 +32,7 @@ final class FencingEvents {
 
   /**
    * @param operations the fencer's {@code <fenced>} elements, oldest first
-   * @param target the node that is asked about; {@code *} for all
+   * @param target the node whose history is shown; {@code *} for all nodes
    */
   FencingEvents(StonithResultWriter output, List<Element> operations, String target) {
     this.output = output;
@@ -42,23 +42,23 @@ final class FencingEvents {
             .collect(ImmutableList.toImmutableList());
   }
 
-  /** The last success. The agent {@code controld} also looks for pending ones in the XML. */
+  /** Prints the last success. XML adds pending fencings, for the agent {@code controld}. */
   void showLatest() {
     Stream<Element> pending = operations.stream().filter(o -> output.xml() && isPending(o));
     show(Stream.concat(pending, latest(false).stream()).toList());
   }
 
-  /** All that is known, the latest first. */
+  /** Prints all fencing operations, the latest first. */
   void showAll() {
     show(Lists.reverse(operations));
   }
 
-  /** When the last success was, in seconds since 1970. */
+  /** Prints the time of the last success, in seconds since 1970. */
   void showTime() {
     latest(false).ifPresent(o -> output.terminal().line(o.attribute("finished", "0")));
   }
 
-  /** When the node was last turned off. */
+  /** Prints when the node was last turned off or rebooted. */
   void showLastOff(String node) {
     Optional<Element> last = latest(true);
     if (output.xml()) {

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** {@code stonith_admin}: fences by hand, and shows and changes what the fencer knows. */
+/** {@code stonith_admin}: fences by hand, and manages fence devices and the history. */
 public final class FencingTool implements PacemakerCommand {
 
   /** Exactly one of these options is given. The other options modify it. */

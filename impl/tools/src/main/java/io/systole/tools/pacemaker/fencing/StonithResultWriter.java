@@ -10,7 +10,7 @@ import java.util.List;
  * Writes results of {@code stonith_admin}, as text or in Pacemaker's XML.
  *
  * @param request the whole command line
- * @param xml whether a program reads the result
+ * @param xml whether the output is XML
  */
 record StonithResultWriter(Terminal terminal, String request, boolean xml) {
 
@@ -22,7 +22,7 @@ record StonithResultWriter(Terminal terminal, String request, boolean xml) {
     }
   }
 
-  /** Names in a list. */
+  /** Writes a list of names and their count. */
   void list(Kind kind, List<String> names) {
     if (xml) {
       content(
@@ -43,7 +43,7 @@ record StonithResultWriter(Terminal terminal, String request, boolean xml) {
         .build();
   }
 
-  /** The end of a command that has nothing to show. */
+  /** Reports the success of a command without a result. Text output stays empty. */
   void done() {
     if (xml) {
       PacemakerResults.print(terminal, request, List.of(), ExitCode.OK);

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The last successful fencing of a node that has not been a member since.
  *
- * @param age since its end, by a clock that never jumps
+ * @param age the time since the fencing ended, by a monotonic clock
  */
 record ValidFencing(String action, Duration age) {
 

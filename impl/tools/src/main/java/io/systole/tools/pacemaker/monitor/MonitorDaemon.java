@@ -30,8 +30,8 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
 /**
- * {@code crm_mon --daemonize}: keeps a file up to date and calls an agent, as {@code
- * ocf:pacemaker:ClusterMon} wants it.
+ * {@code crm_mon --daemonize}: keeps a status file up to date and calls an external agent, as
+ * {@code ocf:pacemaker:ClusterMon} expects.
  */
 final class MonitorDaemon {
   private static final Duration RECONNECT = Duration.ofSeconds(5);
@@ -41,7 +41,7 @@ final class MonitorDaemon {
   private final MonitorDisplay display;
   private Optional<Set<AlertSource>> known = Optional.empty();
 
-  /** One result, with a key that distinguishes it from others of the same kind. */
+  /** An operation's result. {@code run} distinguishes repeated runs of the operation. */
   private record AlertSource(AlertEvent event, String run) {}
 
   MonitorDaemon(Context context, CommandLine line, MonitorDisplay display) {
@@ -80,14 +80,14 @@ final class MonitorDaemon {
     }
   }
 
-  /** Runs until the process is ended, also while the node's daemons are away. */
+  /** Runs until the process is ended, even while the node's daemons are down. */
   ExitCode run() {
     while (true) {
       try (Context round = fresh()) {
         return StatusCommand.watch(round, this::changed);
       } catch (AdminException e) {
         context.terminal().err().println(e.getMessage());
-        // Nothing announces that the CIB manager is back.
+        // Poll, because there is no notification when the CIB manager is back.
         LockSupport.parkNanos(RECONNECT.toNanos());
       }
     }

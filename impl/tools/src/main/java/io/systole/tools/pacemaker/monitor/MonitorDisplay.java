@@ -26,7 +26,7 @@ import java.time.ZoneId;
 import java.util.Optional;
 
 /**
- * Draws a CIB in the form that was asked for.
+ * Renders a CIB in the requested output format.
  *
  * @param words the command line
  */
@@ -43,9 +43,7 @@ record MonitorDisplay(
         ZoneId.systemDefault());
   }
 
-  /**
-   * Returns the fencing history, or empty if the fencer does not answer. The rest is still shown.
-   */
+  /** The fencing history; empty if the fencer does not answer, so other sections still show. */
   private static Optional<ImmutableList<Element>> history(Context context) throws AdminException {
     try {
       return Optional.of(context.cluster().fenceHistory().children());
@@ -54,7 +52,7 @@ record MonitorDisplay(
     }
   }
 
-  /** For a user with access lists, the states are read from the whole CIB. */
+  /** The CIB to display. For a user with access lists, the states come from the whole CIB. */
   static Element displayed(CibAccess access, Element read) throws AdminException {
     return access
         .askIfRestricted(new DisplayedPart.Displayed())
@@ -62,7 +60,7 @@ record MonitorDisplay(
         .orElse(read);
   }
 
-  /** Returns the status of the command, which only a warning for Nagios makes other than 0. */
+  /** Renders the CIB. The exit status is 0, unless the line for Nagios is a warning. */
   ExitCode draw(Terminal terminal, Element cib, StatusSource source) {
     Origin origin = source.live() ? Origin.LIVE : Origin.SAVED;
     ClusterState cluster =

@@ -18,7 +18,7 @@ import org.apache.commons.cli.Options;
 /** The display options of {@code crm_mon}. */
 final class MonitorOptions {
 
-  /** The forms of the output. */
+  /** The output formats. */
   enum Format {
     TEXT,
     XML,
@@ -159,7 +159,7 @@ final class MonitorOptions {
         case "neg-locations" ->
             include(option.getValue() == null ? "bans" : "bans:" + option.getValue());
         default -> {
-          // It is about something else.
+          // This option does not select sections.
         }
       }
     }
@@ -175,7 +175,7 @@ final class MonitorOptions {
     return format.isXml() ? Section.ALL : USUAL;
   }
 
-  /** Options are written for programs alone, unless they are asked for by name. */
+  /** The sections for "all". Text output shows the options only if they are named. */
   private ImmutableSet<Section> everything() {
     return format == Format.TEXT
         ? Sets.immutableEnumSet(Sets.difference(Section.ALL, Set.of(Section.OPTIONS)))

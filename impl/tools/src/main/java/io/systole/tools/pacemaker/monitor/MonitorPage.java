@@ -4,9 +4,9 @@ import io.systole.scheduler.display.HtmlOutline;
 import org.apache.commons.cli.CommandLine;
 
 /**
- * The frame of the page that {@code crm_mon} writes.
+ * The frame of the HTML page that {@code crm_mon} writes.
  *
- * @param stylesheet its address; empty for none
+ * @param stylesheet the URI of the style sheet; empty for none
  * @param cgi whether a web server runs the command
  */
 record MonitorPage(String title, String stylesheet, boolean cgi) {

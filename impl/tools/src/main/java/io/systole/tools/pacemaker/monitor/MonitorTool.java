@@ -18,7 +18,7 @@ import java.util.Objects;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** {@code crm_mon}: the nodes, and what runs where. */
+/** {@code crm_mon}: shows the nodes, and where the resources run. */
 public final class MonitorTool implements PacemakerCommand {
 
   /** Nagios reads the status 2 as critical. */
@@ -70,7 +70,7 @@ public final class MonitorTool implements PacemakerCommand {
     }
   }
 
-  /** Whether there is no cluster to ask, and not only a question that it refuses. */
+  /** Whether the error means an unreachable cluster, rather than a refused request. */
   private static boolean isAbsence(AdminException e) {
     return e.kind() == Kind.UNAVAILABLE || e.kind() == Kind.CONFIGURATION;
   }
@@ -113,7 +113,7 @@ public final class MonitorTool implements PacemakerCommand {
     return display.draw(context.terminal(), cib, display.ofCluster(context));
   }
 
-  /** Only who watches a screen wants to see each change. */
+  /** Whether to redraw at each change. Any option for a script or a file turns that off. */
   private static boolean isWatched(CommandLine line) {
     return !line.hasOption("one-shot")
         && !line.hasOption("output-as")

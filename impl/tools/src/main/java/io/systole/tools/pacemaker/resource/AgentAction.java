@@ -44,7 +44,8 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /**
- * {@code crm_resource --validate} and {@code --force-...}: an agent runs here, past the cluster.
+ * {@code crm_resource --validate} and {@code --force-...}: runs an agent locally, bypassing the
+ * cluster.
  */
 final class AgentAction {
 
@@ -74,7 +75,7 @@ final class AgentAction {
         .get();
   }
 
-  /** Ends with the agent's exit status. */
+  /** Runs the agent, and returns its exit status. */
   static ExitCode run(Context context, CommandLine line, String what, Answer answer)
       throws AdminException {
     String action =
@@ -122,7 +123,7 @@ final class AgentAction {
             line.hasOption("resource") ? " for " + known.resource() : "",
             known.agent(),
             result.exitCode(),
-            // Scripts around "pcs resource debug-..." know the words of Pacemaker 2.
+            // Scripts that call "pcs resource debug-..." expect Pacemaker 2's wording.
             what.startsWith("force-")
                 ? Ascii.toLowerCase(ResultWords.ofExit(result.exitCode()))
                 : ResultWords.ofExit(result.exitCode()),
@@ -135,7 +136,7 @@ final class AgentAction {
         : answer.fail(code, FailureTexts.OPERATION + code.description());
   }
 
-  /** The variables by which an agent learns its check level, and that it has to trace itself. */
+  /** The environment variables for the agent's check level, debugging and tracing. */
   private static Map<String, String> variables(Context context, CommandLine line, String what)
       throws AdminException {
     Map<String, String> variables = new TreeMap<>();
@@ -166,7 +167,7 @@ final class AgentAction {
     return variables;
   }
 
-  /** The parser takes a {@code NAME=VALUE} right after the command for its level. */
+  /** The {@code NAME=VALUE} arguments. The parser mistakes the first one for the check level. */
   private static Map<String, String> overrides(CommandLine line, String what)
       throws AdminException {
     return pairs(

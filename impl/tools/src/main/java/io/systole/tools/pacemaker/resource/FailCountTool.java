@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** {@code crm_failcount}: how often a resource has failed on a node. */
+/** {@code crm_failcount}: reads and clears the fail count of a resource on a node. */
 public final class FailCountTool implements PacemakerCommand {
 
   @Override

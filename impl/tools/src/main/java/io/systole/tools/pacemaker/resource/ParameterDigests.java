@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * {@code crm_resource --digests}. Front ends write these into the history to change a parameter
- * without a restart.
+ * {@code crm_resource --digests}. Front ends write the digests into the history to change a
+ * parameter without a restart.
  */
 final class ParameterDigests {
 

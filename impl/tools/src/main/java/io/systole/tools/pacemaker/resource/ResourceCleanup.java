@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The options of {@code crm_resource --cleanup}, {@code --refresh} and {@code crm_failcount}. */
+/** Implements {@code crm_resource --cleanup}, {@code --refresh} and {@code crm_failcount}. */
 record ResourceCleanup(ResourceRequest request, List<Resource> meant) {
 
   /** A member stands for its whole group, clone or bundle, unless {@code --force} is given. */

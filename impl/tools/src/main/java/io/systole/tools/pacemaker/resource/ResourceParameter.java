@@ -36,9 +36,7 @@ final class ResourceParameter {
   private final String name;
   private final SetKind kind;
 
-  /**
-   * @param option the one that has the parameter's name
-   */
+  /** @param option the option whose value is the parameter's name */
   ResourceParameter(ResourceRequest request, String option) {
     this.request = request;
     this.answer = request.answer();
@@ -139,14 +137,14 @@ final class ResourceParameter {
     }
   }
 
-  /** With Pacemaker a replacement counts as a change even if nothing differs. */
+  /** Also raises the epoch: in Pacemaker, even an identical replacement is a change. */
   private void replace(Element resource) throws AdminException {
     request
         .access()
         .edit(Element.of("replace", "section", "resources").plus(resource), Element.of("bump"));
   }
 
-  /** The named resource, and with {@code --recursive} all that want to be where it is. */
+  /** The named resource, and with {@code --recursive} all resources colocated with it. */
   private ImmutableSet<Resource> withDependents() throws AdminException {
     if (!request.has("recursive") || kind != SetKind.OPTIONS) {
       return ImmutableSet.of(request.resource());
@@ -166,7 +164,7 @@ final class ResourceParameter {
     return ImmutableSet.copyOf(all);
   }
 
-  /** Where a meta-attribute has to change to have an effect: a child's value overrules. */
+  /** The elements in which to change the value. A child's meta-attribute overrides its parent's. */
   private List<Element> owners(Resource resource, String verb) throws AdminException {
     Element named = request.element(resource);
     if (kind != SetKind.OPTIONS || request.has("force")) {
@@ -202,7 +200,7 @@ final class ResourceParameter {
     return ImmutableList.<Element>builder().addAll(children).add(named).build();
   }
 
-  /** The resources within {@code top} that have a value of their own, children first. */
+  /** The resources within {@code top} that set the parameter themselves, children first. */
   private List<Element> holders(Element top) {
     return Stream.concat(
             top.children().stream()

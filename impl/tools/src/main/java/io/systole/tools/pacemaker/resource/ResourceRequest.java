@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** A command line about resources, with the cluster as it was when the command began. */
+/** A resource command's options, with the cluster's state at the start of the command. */
 record ResourceRequest(
     Context context, CommandLine line, Answer answer, CibAccess access, ClusterState cluster) {
 
@@ -101,7 +101,7 @@ record ResourceRequest(
     return instances().stream().flatMap(Running::primitives).toList();
   }
 
-  /** Where the named resource is active, in the order of the nodes. A bundle is on its hosts. */
+  /** The nodes on which the named resource is active, in node order. For a bundle, its hosts. */
   List<Node> places(boolean promoted) throws AdminException {
     return Running.nodes(instances(), promoted);
   }

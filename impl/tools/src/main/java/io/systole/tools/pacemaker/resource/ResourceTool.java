@@ -26,7 +26,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
-/** {@code crm_resource}: what is asked of single resources, and of agents. */
+/** {@code crm_resource}: queries and changes single resources, and describes agents. */
 public final class ResourceTool implements PacemakerCommand {
 
   private static final Duration LONGEST_WAIT = Duration.ofHours(1);

@@ -11,8 +11,8 @@ import org.apache.commons.cli.CommandLine;
 /**
  * Writes dates as Pacemaker's commands do.
  *
- * @param form how the date is written
- * @param offset whether it is written with its own offset, or else in UTC
+ * @param form the format of the date
+ * @param offset whether the date keeps its own offset; otherwise it is written in UTC
  */
 public record DateText(Form form, boolean offset) {
 
@@ -33,7 +33,7 @@ public record DateText(Form form, boolean offset) {
   private static final DateTimeFormatter CALENDAR =
       DateTimeFormatter.ofPattern("uuuu-MM-dd", Locale.ROOT);
 
-  /** As the options of {@code iso8601} ask for. */
+  /** The format that the options of {@code iso8601} select. */
   public static DateText of(CommandLine line) {
     Form form =
         line.hasOption("seconds")
@@ -82,7 +82,7 @@ public record DateText(Form form, boolean offset) {
     };
   }
 
-  /** A duration in words, its time of day in seconds and from a minute on also in larger units. */
+  /** A duration in words. From 60 seconds on, hours and minutes follow in parentheses. */
   public static String of(IsoDuration span) {
     StringBuilder text = new StringBuilder();
     append(text, "%4d year%s ", span.years());

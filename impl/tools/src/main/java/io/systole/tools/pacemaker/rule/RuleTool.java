@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** {@code crm_rule}: whether rules hold at a moment. */
+/** {@code crm_rule}: checks whether rules are in effect at a given time. */
 public final class RuleTool implements PacemakerCommand {
 
   @Override
@@ -78,7 +78,7 @@ public final class RuleTool implements PacemakerCommand {
     return answer.end(exit);
   }
 
-  /** The command is about one date. {@code systole rule} evaluates all other rules. */
+  /** Why this command can't check a rule, or "". {@code systole rule} checks any rule. */
   private static String obstacle(Element rule) {
     long dates = rule.descendants().filter(part -> part.is("date_expression")).count();
     if (dates == 0) {
@@ -87,7 +87,7 @@ public final class RuleTool implements PacemakerCommand {
     return dates > 1 ? "has more than one date expression" : "";
   }
 
-  /** Only the date counts, whatever the other conditions of the rule are. */
+  /** Evaluates only the rule's date expression, and ignores its other conditions. */
   private static RuleStatus status(RuleCheck check, Element rule) {
     Element date =
         rule.withChildren(rule.descendants().filter(part -> part.is("date_expression")).toList());

@@ -14,7 +14,7 @@ import org.apache.commons.cli.Options;
 /** {@code cibsecret}: keeps the values of sensitive parameters out of the CIB. */
 public final class SecretTool implements PacemakerCommand {
 
-  /** In the place of a value. */
+  /** The argument that stands for a value from standard input. */
   private static final String FROM_INPUT = "-";
 
   @Override

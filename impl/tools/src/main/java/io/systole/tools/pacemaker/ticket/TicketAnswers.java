@@ -26,7 +26,7 @@ final class TicketAnswers {
 
   private TicketAnswers() {}
 
-  /** The tickets, each on a line. */
+  /** Prints one line per ticket. */
   static ExitCode list(Answer answer, CommandLine line, ImmutableList<Element> tickets)
       throws AdminException {
     if (answer.isXml()) {
@@ -109,7 +109,7 @@ final class TicketAnswers {
     return answer.end(ExitCode.OK);
   }
 
-  /** The constraints that need a ticket. For a program also their resources, by their ids. */
+  /** Prints the constraints that need a ticket. XML output adds the ids of their resources. */
   static ExitCode constraints(Answer answer, Tickets tickets, String id) throws AdminException {
     ImmutableList<Element> found = tickets.constraints(id);
     if (found.isEmpty()) {
