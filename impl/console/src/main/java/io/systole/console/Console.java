@@ -36,10 +36,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A console that runs. */
+/** A running web console. */
 public final class Console implements AutoCloseable {
 
-  /** After so long without a request, memory is returned to the system. */
+  /** After this time without a request, memory is returned to the system. */
   private static final Duration QUIET = Duration.ofSeconds(10);
 
   private final HttpListener listener;
@@ -82,12 +82,12 @@ public final class Console implements AutoCloseable {
     return site.address().url();
   }
 
-  /** A link that logs a user of this machine in. */
+  /** Makes a login link for a user of this machine. */
   public String link(String user) throws AdminException {
     return site.address().link(site.logins().link(user));
   }
 
-  /** Waits for the first login, at most for that time. */
+  /** Waits for the first login. Returns false if the time passes without a login. */
   public boolean awaitLogin(Duration longest) {
     return site.logins().awaitFirst(longest);
   }
@@ -97,8 +97,8 @@ public final class Console implements AutoCloseable {
   }
 
   /**
-   * Returns when the console is closed. Meanwhile it ends the logins of removed accounts, and
-   * shrinks the heap after each busy time.
+   * Blocks until the console is closed. Meanwhile it ends the logins of removed accounts, and
+   * shrinks the heap after each busy period.
    */
   public void awaitEnd() {
     boolean grown = false;

@@ -38,7 +38,7 @@ record Port(HttpListener listener, Address address) {
       tls = Optional.of(files.context());
       names.addAll(files.names());
     }
-    // A tunnel ends at these names, and no other site can have them.
+    // Browsers use these names through a tunnel. No other web site can have them.
     names.addAll(List.of("localhost", "127.0.0.1", "::1"));
     try {
       HttpListener listener = new HttpListener(place, tls, Limits.PATIENCE);

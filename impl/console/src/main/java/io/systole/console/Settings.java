@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * How a console is started.
+ * The settings with which a console starts.
  *
- * @param configuration the file of the node
+ * @param configuration the configuration file of the node
  * @param file a saved CIB to show in place of the cluster
- * @param names further host names under which browsers reach it
- * @param certificate the folder of the certificate and its key, if it is not the usual one
+ * @param names further host names under which browsers reach the console
+ * @param certificate the folder of the certificate and its key, if not the default
  */
 public record Settings(
     Path configuration,
@@ -23,7 +23,7 @@ public record Settings(
 
   public static final int PORT = 7631;
 
-  /** The default is the loopback address. */
+  /** Parses {@code ADDRESS[:PORT]}. The default is the loopback address. */
   public static HostAndPort listen(Optional<String> text) throws AdminException {
     try {
       return HostAndPort.fromString(text.orElse("127.0.0.1")).withDefaultPort(PORT);

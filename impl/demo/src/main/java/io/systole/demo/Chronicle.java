@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Prints what happens in the cluster, one line per event. */
+/** Prints the events of the cluster, one line per event. */
 final class Chronicle extends StatusWatch {
 
   private final Terminal terminal;
@@ -23,7 +23,7 @@ final class Chronicle extends StatusWatch {
     this.terminal = terminal;
   }
 
-  /** Counts time from {@code moment}, which is one of {@link System#nanoTime()}. */
+  /** Makes the printed times relative to {@code moment}, a {@link System#nanoTime()}. */
   synchronized void zero(long moment) {
     zero = moment;
   }

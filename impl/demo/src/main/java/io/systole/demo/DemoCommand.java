@@ -84,7 +84,7 @@ public final class DemoCommand implements Command {
     return good ? ExitCode.OK : ExitCode.ERROR;
   }
 
-  /** Keeps the cluster and shows it until the process is asked to end. */
+  /** Keeps the cluster running and shows its status until the process is asked to end. */
   private static void stay(LocalCluster cluster, Terminal terminal, String consoleHint)
       throws InterruptedException {
     LocalLayout layout = cluster.layout();

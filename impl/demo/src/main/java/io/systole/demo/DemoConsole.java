@@ -14,15 +14,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** The console of the demonstration. It runs in this process, so it ends with it. */
+/** The web console of the demonstration. It runs in this process, and ends with the process. */
 final class DemoConsole implements AutoCloseable {
 
   private static final Duration OPENING = Duration.ofSeconds(30);
 
-  /** Time to look at the healthy cluster. */
+  /** The time for a person to look at the healthy cluster before the failover. */
   private static final Duration LOOKING = Duration.ofSeconds(5);
 
-  /** Logins would be printed between the lines of the demonstration. */
+  /** Limited to warnings, or logins would be logged between the lines of the demonstration. */
   private static final Logger LOG = Logger.getLogger(Console.class.getPackageName());
 
   private final Terminal terminal;
@@ -33,7 +33,7 @@ final class DemoConsole implements AutoCloseable {
     this.terminal = terminal;
   }
 
-  /** Starts it for a node, prints a link, and gives a person the time to open it. */
+  /** Starts the console for a node, prints a link, and gives a person the time to open it. */
   void open(LocalNode node) throws AdminException {
     LOG.setLevel(Level.WARNING);
     Console started =
@@ -56,7 +56,7 @@ final class DemoConsole implements AutoCloseable {
     }
   }
 
-  /** The command that prints another link. */
+  /** The command that prints another login link. */
   String hint() {
     return hint;
   }

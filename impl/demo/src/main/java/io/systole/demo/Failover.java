@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/** One failover from the first start to the last check. */
+/** Runs the demonstration's failover, from the start of the nodes to the last check. */
 final class Failover {
 
   private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -121,9 +121,7 @@ final class Failover {
     return fenced;
   }
 
-  /**
-   * Returns a future with the time at which a node other than the lost one first served a request.
-   */
+  /** A future with the time at which a node other than the lost node first served a request. */
   private Future<Long> watchService(ServiceClient users, String node, long lost) {
     return users
         .expectOutage(node, lost)
@@ -137,7 +135,7 @@ final class Failover {
 
   private boolean report(Phases phases, ServiceClient users) throws IOException {
     terminal.line("");
-    // The status may show the loss only after the fencing has ended.
+    // The phases are sorted, since the status may show the loss only after the fencing.
     Stream.of(
             Map.entry("loss noticed", phases.noticed()),
             Map.entry("fenced", phases.fenced()),
@@ -171,7 +169,7 @@ final class Failover {
         meter.answered());
   }
 
-  /** All that any machine of any node did, up to now, has to be one good trace. */
+  /** Checks that the traces of all nodes so far form one valid trace. Returns the problems. */
   private List<String> wrongTraces() {
     try {
       TraceReport report = RecordCommand.soFar(layout.folder());

@@ -12,8 +12,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The cluster as it is now, by way of whichever node answers: on a terminal the whole status, drawn
- * anew at each change, and a line a change elsewhere.
+ * Shows the current status of the cluster, from any node that answers. On a terminal it redraws the
+ * whole status at each change. Otherwise it prints one line per change.
  */
 final class LiveView {
 
@@ -24,9 +24,7 @@ final class LiveView {
   private final ImmutableList<String> hints;
   private final Chronicle chronicle;
 
-  /**
-   * @param hints lines that stand below the status
-   */
+  /** @param hints the lines to print below the status */
   LiveView(LocalCluster cluster, Terminal terminal, ImmutableList<String> hints) {
     this.cluster = cluster;
     this.terminal = terminal;
@@ -34,7 +32,7 @@ final class LiveView {
     this.chronicle = new Chronicle(terminal);
   }
 
-  /** Shows it until the thread is interrupted or the process ends. */
+  /** Shows the status until the thread is interrupted or the process ends. */
   void show() throws InterruptedException {
     if (!terminal.interactive()) {
       hints.forEach(terminal::line);
@@ -44,7 +42,7 @@ final class LiveView {
       for (LocalNode node : cluster.layout().nodes()) {
         show(node);
       }
-      // The pause before the first node is asked again, if none answers.
+      // Pause before the first node is asked again.
       boolean _ = never.await(BETWEEN_NODES_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
@@ -55,7 +53,7 @@ final class LiveView {
       client.watchCib(cib -> draw(ClusterStatus.of(cib)), gone::countDown);
       gone.await();
     } catch (AdminException e) {
-      // This one is off; the next one is asked.
+      // This node is off. The caller asks the next node.
       System.getLogger(LiveView.class.getName())
           .log(System.Logger.Level.DEBUG, "{0} does not answer: {1}", node.name(), e.getMessage());
     }

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Measures how long the users of a service had no answer while it moved to another node. It knows
- * no clock: each request carries the moments at which it began and ended. Moments are of {@link
+ * Measures how long the users of a service had no answer while it moved to another node. It reads
+ * no clock: each request carries the times at which it began and ended, as {@link
  * System#nanoTime()}.
  */
 final class OutageMeter {
@@ -13,8 +13,8 @@ final class OutageMeter {
   /**
    * A request that has ended.
    *
-   * @param asked when it was sent
-   * @param ended when its answer came, or when it failed
+   * @param asked the time at which the request was sent
+   * @param ended the time at which the answer came, or the request failed
    * @param node the node that answered; empty if the request failed
    */
   record Request(long asked, long ended, Optional<String> node) {}
@@ -22,7 +22,7 @@ final class OutageMeter {
   /**
    * The node that lost its power.
    *
-   * @param at when its power was cut
+   * @param at the time of the power cut
    */
   private record Loss(String node, long at) {}
 
@@ -52,7 +52,7 @@ final class OutageMeter {
     }
   }
 
-  /** A request that was sent in the outage may fail only after its end. */
+  /** A request that was sent during the outage counts for it, even if it fails later. */
   private void addFailure(Request request) {
     if (isAfterLoss(request) && firstAfter.filter(end -> request.asked() > end.ended()).isEmpty()) {
       failedInOutage++;
@@ -81,7 +81,7 @@ final class OutageMeter {
             .map(begin -> Duration.ofNanos(end.ended() - begin)));
   }
 
-  /** All requests that any node answered. */
+  /** The number of requests that any node answered. */
   int answered() {
     return answered;
   }
@@ -90,7 +90,7 @@ final class OutageMeter {
     return failedInOutage;
   }
 
-  /** The failures that the loss of the node does not explain. */
+  /** The number of failed requests that the loss of the node does not explain. */
   int failedBesides() {
     return failedBesides;
   }

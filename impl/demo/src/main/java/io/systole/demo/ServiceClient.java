@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Asks the service many times per second, as users would, and measures the outage. */
+/** Sends the service many requests per second, as users would, and measures the outage. */
 final class ServiceClient implements AutoCloseable {
 
   private static final Duration PERIOD = Duration.ofMillis(20);
@@ -30,7 +30,7 @@ final class ServiceClient implements AutoCloseable {
   private final ScheduledExecutorService timer;
   private final CompletableFuture<Request> recovery = new CompletableFuture<>();
 
-  /** Guarded by itself, since requests run at the same time. */
+  /** Accessed only under its own lock, since requests run concurrently. */
   private final OutageMeter meter = new OutageMeter();
 
   private Optional<Future<?>> asking = Optional.empty();
@@ -57,8 +57,8 @@ final class ServiceClient implements AutoCloseable {
   /**
    * Expects an outage: the power of {@code node}, which runs the service, is cut.
    *
-   * @param at when, as {@link System#nanoTime()}
-   * @return the first answer of another node, once it has come
+   * @param at the time of the power cut, as {@link System#nanoTime()}
+   * @return a future with the first answer of another node
    */
   CompletableFuture<Request> expectOutage(String node, long at) {
     synchronized (meter) {
@@ -67,7 +67,7 @@ final class ServiceClient implements AutoCloseable {
     return recovery;
   }
 
-  /** Reads what was measured so far. */
+  /** Reads a figure from the measurements so far. */
   <T> T measured(Function<OutageMeter, T> figure) {
     synchronized (meter) {
       return figure.apply(meter);

@@ -1,4 +1,4 @@
-/** The commands about the demonstration: a cluster on one machine and a failover in it. */
+/** The demonstration command: a cluster on one machine, and a failover in that cluster. */
 @NullMarked
 package io.systole.demo;
 

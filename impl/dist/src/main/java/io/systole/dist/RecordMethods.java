@@ -10,12 +10,12 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 
-/** Writes the implicit methods of a record as static ones, with the results that the JDK gives. */
+/** Generates a record's implicit methods as static methods that give the JDK's results. */
 record RecordMethods(ClassDesc type, List<DirectMethodHandleDesc> fields) {
   private static final ClassDesc OBJECTS = ClassDesc.of("java.util.Objects");
   private static final ClassDesc BUILDER = ClassDesc.of("java.lang.StringBuilder");
 
-  /** From the arguments of the bootstrap method: the type, its names, and a getter per field. */
+  /** Reads the bootstrap arguments: the record's type, the field names, a getter per field. */
   static RecordMethods of(List<ConstantDesc> arguments) {
     return new RecordMethods(
         (ClassDesc) arguments.getFirst(),
@@ -82,7 +82,7 @@ record RecordMethods(ClassDesc type, List<DirectMethodHandleDesc> fields) {
         .invokevirtual(BUILDER, "append", MethodTypeDesc.of(BUILDER, ConstantDescs.CD_String));
   }
 
-  /** The type as which the JDK's methods take the field's value. */
+  /** The parameter type with which the JDK's methods take the field's value. */
   private static ClassDesc erased(DirectMethodHandleDesc field) {
     TypeKind kind = TypeKind.from(field.invocationType().returnType());
     return kind == TypeKind.BYTE || kind == TypeKind.SHORT

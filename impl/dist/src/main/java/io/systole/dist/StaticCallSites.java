@@ -27,9 +27,9 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Replaces call sites that the JVM would link at their first use by plain methods: those of records
- * and of switches over types. A class archive cannot hold what linking generates, so each process
- * would pay for it at its start and in its first failover. See ADR 26.
+ * Replaces the invokedynamic call sites of records and of type switches with calls of plain
+ * methods. The JVM would link them at their first use, and a class archive cannot hold what linking
+ * generates. So each process would pay for it at its start and in its first failover. See ADR 26.
  */
 public final class StaticCallSites {
   private static final int FLAGS =
@@ -88,7 +88,7 @@ public final class StaticCallSites {
         ClassTransform.endHandler(builder ->
             added.forEach(method ->
                 builder.withMethodBody(method.name(), method.type(), FLAGS, method.body())));
-    // Code is transformed when the class is written, so the methods are known only after a pass.
+    // Two passes: the added methods are known only after the first pass has written the class.
     byte[] calling = ClassFile.of().transformClass(type, calls);
     return ClassFile.of().transformClass(ClassFile.of().parse(calling), bodies);
   }
@@ -120,7 +120,7 @@ public final class StaticCallSites {
     return body.map(code -> new Method(name + "$" + number, site.typeSymbol(), code));
   }
 
-  /** Of a value and an index: the first case from that index on that matches; -1 for null. */
+  /** Generates a type switch: the first matching case from a given index on, or -1 for null. */
   private static void writeSwitch(CodeBuilder code, List<ConstantDesc> types) {
     Label present = code.newLabel();
     code.aload(0).ifnonnull(present).iconst_m1().ireturn().labelBinding(present);

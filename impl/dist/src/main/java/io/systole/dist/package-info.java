@@ -1,4 +1,4 @@
-/** Steps of the build that make the image. They are no part of it. */
+/** Build steps that make the image. They are not part of the image. */
 @NullMarked
 package io.systole.dist;
 

@@ -31,7 +31,7 @@ public final class TarWriter implements Closeable {
     add(name, content.length, new ByteArrayInputStream(content));
   }
 
-  /** Fails unless {@code content} has exactly that many bytes. */
+  /** Adds a file. Fails unless {@code content} has exactly the given number of bytes. */
   public void add(String name, long bytes, InputStream content) throws IOException {
     TarArchiveEntry entry = new TarArchiveEntry(name);
     entry.setSize(bytes);

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Asks the console of a node for links and tokens.
+ * Asks the console of a node for login links and API tokens.
  *
- * @param user for whom; empty for the caller
+ * @param user the owner of the links and tokens; empty for the caller
  */
 public record ControlClient(NodeConfiguration node, Optional<String> user) {
 

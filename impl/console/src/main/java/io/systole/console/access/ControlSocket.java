@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
 
-/** Makes links and tokens for the users of this machine. The kernel identifies the caller. */
+/** A local socket that issues login links and API tokens. The kernel identifies the caller. */
 public final class ControlSocket implements ServerHandler {
 
   static final String ROLE = "console";
@@ -35,7 +35,7 @@ public final class ControlSocket implements ServerHandler {
     this.linkOfKey = linkOfKey;
   }
 
-  /** Listens beside the daemons, for the same users. */
+  /** Opens the socket in the daemons' folder, for the users who may use the daemons. */
   public static IpcServer open(
       NodeConfiguration node, Logins logins, Tokens tokens, UnaryOperator<String> linkOfKey)
       throws AdminException {

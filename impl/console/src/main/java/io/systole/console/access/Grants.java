@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** Keys that stand for users until they expire. A new key replaces the oldest of its user. */
+/** Secret keys that identify users until they expire. At a user's limit, the oldest is dropped. */
 final class Grants {
 
   private record Grant(User user, long begun, long used) {}
@@ -44,7 +44,7 @@ final class Grants {
     return key;
   }
 
-  /** The user of a key. With {@code renew} its idle time begins again. */
+  /** The user of a key. With {@code renew}, the key's idle time begins again. */
   synchronized Optional<User> find(String key, boolean renew) {
     String hash = Keys.hash(key);
     Grant grant = byHash.get(hash);
@@ -57,14 +57,14 @@ final class Grants {
     return Optional.of(grant.user());
   }
 
-  /** The user of a key, which is invalid afterwards. */
+  /** Returns the user of a key, and invalidates the key. */
   synchronized Optional<User> take(String key) {
     Optional<User> user = find(key, false);
     byHash.remove(Keys.hash(key));
     return user;
   }
 
-  /** The test may block, so it runs without the lock. */
+  /** Removes the keys of matching users. The predicate may block, so it runs unlocked. */
   void removeIf(Predicate<User> ended) {
     for (User user : users()) {
       if (ended.test(user)) {

@@ -18,7 +18,7 @@ public interface LocalUsers {
    */
   Optional<String> uid(String name) throws IOException;
 
-  /** Asks the system. Root and the owner of the console need no look-up, and count as 0. */
+  /** Looks users up in the system. Root and the console's owner get uid 0 without a look-up. */
   static LocalUsers of(AccessPolicy access) {
     return name -> {
       if (name.equals("root") || name.equals(access.owner())) {

@@ -16,7 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import java.util.logging.Logger;
 
-/** The links and sessions of a console, and the ways to get one. */
+/** Logs users in by link, password or token, and keeps their sessions. */
 public final class Logins {
 
   private static final Logger LOG = Logger.getLogger(Logins.class.getName());
@@ -29,7 +29,7 @@ public final class Logins {
   private final Grants sessions;
   private final CountDownLatch first = new CountDownLatch(1);
 
-  /** A hash takes a processor for some 100 ms. */
+  /** Allows one password check at a time: its hash takes a processor for some 100 ms. */
   private final Semaphore hashing = new Semaphore(1, true);
 
   /**
@@ -48,7 +48,7 @@ public final class Logins {
     sessions = new Grants(nanoClock, Limits.IDLE_SESSION, Limits.LONGEST_SESSION);
   }
 
-  /** The key of a new link for a user of this machine. */
+  /** Makes a login link for a user of this machine, and returns the link's key. */
   public String link(String user) throws AdminException {
     return links.add(admitted(user));
   }
@@ -90,12 +90,12 @@ public final class Logins {
     }
   }
 
-  /** The user of a session. With {@code renew} its idle time begins again. */
+  /** The user of a session. With {@code renew}, the session's idle time begins again. */
   public Optional<User> ofSession(String key, boolean renew) {
     return sessions.find(key, renew).filter(this::isAdmitted);
   }
 
-  /** Whether a session has not ended. Its account is not checked. */
+  /** Whether a session is still open. The user's account is not checked. */
   public boolean hasSession(String key) {
     return sessions.find(key, false).isPresent();
   }
@@ -105,7 +105,7 @@ public final class Logins {
     return user.filter(this::isAdmitted);
   }
 
-  /** Waits for the first login, at most for that time. */
+  /** Waits for the first login. Returns false if the time passes without a login. */
   public boolean awaitFirst(Duration longest) {
     return Uninterruptibles.awaitUninterruptibly(first, longest);
   }
@@ -114,7 +114,7 @@ public final class Logins {
     sessions.take(session).ifPresent(user -> LOG.info(user + " has logged out"));
   }
 
-  /** The value that the forms of a session carry. It does not reveal the session's key. */
+  /** The CSRF token for the forms of a session. It does not reveal the session's key. */
   public static String csrf(String session) {
     return Keys.hash("csrf " + session);
   }
@@ -123,10 +123,7 @@ public final class Logins {
     return new Refusal(401, AdminException.Kind.NOT_ALLOWED, problem, remedy);
   }
 
-  /**
-   * Deletes the links, sessions and tokens of all accounts that have ended, also if nobody uses
-   * them.
-   */
+  /** Deletes the links, sessions and tokens of removed accounts, even the unused ones. */
   public void sweep() {
     links.removeIf(this::hasEnded);
     sessions.removeIf(this::hasEnded);
@@ -139,7 +136,7 @@ public final class Logins {
     }
   }
 
-  /** A user of this machine. Fails unless the user may use the daemons. */
+  /** Looks up a user of this machine. Fails unless the user may use the daemons. */
   User admitted(String name) throws AdminException {
     try {
       return User.local(
@@ -171,7 +168,10 @@ public final class Logins {
     return !hasAccount(user).orElse(true);
   }
 
-  /** Empty if that cannot be found out. The user is refused then, but loses nothing. */
+  /**
+   * Whether the user's account still exists. Empty if the look-up fails: the user is then refused,
+   * but keeps all sessions and tokens.
+   */
   private Optional<Boolean> hasAccount(User user) {
     try {
       Optional<String> present =

@@ -27,10 +27,10 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.bouncycastle.asn1.x509.GeneralName;
 
-/** The certificate and the key of a console, as files in PEM in one folder. */
+/** The TLS certificate and key of a console, as PEM files in one folder. */
 public record ServerCertificate(Path folder) {
 
-  /** The folder of the node's configuration. */
+  /** The certificate in the folder of the node's configuration file. */
   public static ServerCertificate beside(Path configuration) {
     return new ServerCertificate(
         Objects.requireNonNull(configuration.toAbsolutePath().getParent()));
@@ -73,7 +73,7 @@ public record ServerCertificate(Path folder) {
     }
   }
 
-  /** The context for each new connection. It follows the files. */
+  /** Supplies the TLS context for each new connection. Changed files are read again. */
   public Supplier<SSLContext> context() throws AdminException {
     try {
       return new ReloadingSslContext(
@@ -83,7 +83,7 @@ public record ServerCertificate(Path folder) {
     }
   }
 
-  /** The host names and addresses that it is valid for, without patterns. */
+  /** The host names and addresses in the certificate, except those with a wildcard. */
   public List<String> names() throws AdminException {
     try (InputStream in = Files.newInputStream(certificate())) {
       Collection<List<?>> names =

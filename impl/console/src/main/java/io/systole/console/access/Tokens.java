@@ -20,16 +20,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The tokens of programs. A private file has their hashes. */
+/** The API tokens for programs. A private file stores the hashes of their keys. */
 public final class Tokens {
 
-  /** Format 1 had no number and no uids. */
+  /** The version of the file's format. Version 1 stored no version number and no uids. */
   private static final String FORMAT = "2";
 
   /** A token without its key. */
   public record Token(String name, String user, boolean readOnly, Instant expires) {
 
-    /** A damaged token has expired. */
+    /** Parses a token. A token without a valid expiry time counts as expired. */
     static Token read(Element token) {
       Long expires = Longs.tryParse(token.attribute("expires", ""));
       return new Token(
@@ -46,7 +46,7 @@ public final class Tokens {
     }
   }
 
-  /** The uid is empty in format 1. */
+  /** A token with its user's uid. The uid is empty if the file has format 1. */
   private record Stored(Token token, String uid) {}
 
   private final Path file;
@@ -103,8 +103,8 @@ public final class Tokens {
   }
 
   /**
-   * Deletes the tokens whose user has gone or has another uid. A token of format 1 gets the present
-   * uid.
+   * Deletes the tokens whose user was removed or has another uid. A token from a file of format 1
+   * gets the user's current uid.
    */
   synchronized void follow(LocalUsers users) throws AdminException, IOException {
     Map<String, Stored> all = read();

@@ -1,12 +1,12 @@
 package io.systole.console.access;
 
 /**
- * Somebody who has logged in.
+ * A user who has logged in.
  *
- * @param remote whether it is an account of remote access, and no user of this machine
- * @param account the line of the accounts' file, or the uid. A later account of the same name has
- *     another
- * @param readOnly whether a token restricts the user to questions
+ * @param remote whether the user has an account of remote access, not of this machine
+ * @param account the user's line in the file of accounts, or the uid. It differs for a later
+ *     account of the same name
+ * @param readOnly whether a token restricts the user to reading
  */
 public record User(String name, boolean remote, String account, boolean readOnly) {
 

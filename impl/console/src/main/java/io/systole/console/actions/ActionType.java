@@ -14,16 +14,16 @@ import io.systole.console.http.Fields;
 import io.systole.console.web.Request;
 import java.util.List;
 
-/** Previews and applies one described action for the user of a request. */
+/** One kind of administrative action, which the user of a request previews and applies. */
 public final class ActionType {
 
-  /** The field that carries {@link Preview#basis} from a preview to its application. */
+  /** The field that carries {@link Preview#basis} from a preview to the apply request. */
   public static final String BASIS = "basis";
 
   /** The field in which a person repeats the name of the node that is to be fenced. */
   public static final String CONFIRM = "confirm";
 
-  /** The effect that an action would have, and its equal command line. */
+  /** The effect that an action would have, and the equivalent command line. */
   public record Previewed(String command, Preview preview) {}
 
   /** An action that was applied, with its warnings. */
@@ -52,12 +52,12 @@ public final class ActionType {
     return described.equals(ControlActions.FENCE) || described.equals(ControlActions.FENCE_CONFIRM);
   }
 
-  /** The words that name its command, such as {@code resource move}. */
+  /** The name of the equivalent command, such as {@code resource move}. */
   public String command() {
     return described.command();
   }
 
-  /** The action with these values. */
+  /** Builds the action from the values of the fields. */
   public Proposal propose(Request request, Fields fields) throws AdminException {
     ActionValues values = read(request, fields);
     List<String> words = described.words(values);
@@ -66,12 +66,12 @@ public final class ActionType {
         described.maker().make(values), CommandFile.line(shown), !shown.equals(words));
   }
 
-  /** Changes nothing. It fails if the cluster would refuse the change. */
+  /** Only previews the action. Fails if the cluster would refuse the change. */
   public Previewed preview(Request request, Fields fields) throws AdminException {
     return propose(request, fields).preview(request);
   }
 
-  /** Applies the action, unless the configuration differs from the field {@link #BASIS}. */
+  /** Applies the action, unless the configuration has changed since its {@link #BASIS}. */
   public Applied apply(Request request, Fields values) throws AdminException {
     Proposal.requireRightToApply(request);
     Proposal proposal = propose(request, values);

@@ -17,15 +17,15 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * One action or several with their values, ready for a preview.
+ * One or more actions with their values, ready for a preview.
  *
- * @param command the equal command lines, without secrets
+ * @param command the equivalent command lines, without secrets
  * @param hasSecret whether one of the values is a secret
  */
 public record Proposal(Action<?> action, String command, boolean hasSecret) {
   private static final Logger LOG = Logger.getLogger(Proposal.class.getName());
 
-  /** Several edits as one change. */
+  /** Combines several edits into one change. */
   public static Proposal of(Request request, List<Edit> edits) throws AdminException {
     List<Proposal> parts = new ArrayList<>();
     for (Edit edit : edits) {
@@ -42,7 +42,7 @@ public record Proposal(Action<?> action, String command, boolean hasSecret) {
         parts.stream().anyMatch(Proposal::hasSecret));
   }
 
-  /** Changes nothing. It fails if the cluster would refuse the change. */
+  /** Only previews the action. Fails if the cluster would refuse the change. */
   public ActionType.Previewed preview(Request request) throws AdminException {
     if (hasSecret && request.isReadOnly()) {
       throw new AdminException(
@@ -50,12 +50,13 @@ public record Proposal(Action<?> action, String command, boolean hasSecret) {
           "a read-only token may not preview a secret",
           "An empty difference would confirm the value.");
     }
-    // The usual basis is a digest with the secrets. This one is read first, so it is not too new.
+    // The usual basis is a digest that covers secrets, so a read-only token gets one without them.
+    // It is read before the preview, so it is never newer than the preview.
     Optional<String> open =
         request.isReadOnly()
             ? Optional.of(Preview.basisWithoutSecrets(request.session().cib().query("")))
             : Optional.empty();
-    // An agent runs as root, so it gets no value from a token that could not apply it.
+    // Agents run as root, so the values of a read-only token are not passed to an agent.
     Action<?> previewed = request.isReadOnly() ? new Unchecked<>(action) : action;
     Preview preview =
         Changes.preview(request.session(), previewed, Instant.now()).preview().orElseThrow();
@@ -70,7 +71,7 @@ public record Proposal(Action<?> action, String command, boolean hasSecret) {
             preview.warnings()));
   }
 
-  /** Applies it, unless the configuration differs from the basis of its preview. */
+  /** Applies the action, unless the configuration has changed since the preview. */
   public ActionType.Applied apply(Request request, String basis) throws AdminException {
     requireRightToApply(request);
     LOG.info(

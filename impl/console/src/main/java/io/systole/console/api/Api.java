@@ -25,10 +25,10 @@ public final class Api {
 
   static final String ROOT = "/api/v1";
 
-  /** The path of several edits as one change. */
+  /** The path that applies several edits as one change. */
   static final String BATCH = "/actions/batch";
 
-  /** The body of a failure. */
+  /** The JSON body of an error response. */
   record Problem(AdminException.Kind kind, String problem, String remedy) {}
 
   private Api() {}
@@ -73,7 +73,7 @@ public final class Api {
                     : SecretRedactor.in(part)));
   }
 
-  /** A misspelt field must not be ignored. */
+  /** Fails for an unknown field name, so that a misspelt field is not ignored. */
   static void requireKnown(Collection<String> given, List<String> known) throws AdminException {
     for (String name : given) {
       if (!known.contains(name)) {

@@ -79,7 +79,7 @@ final class JsonBody {
     return Fields.bounded(values.build());
   }
 
-  /** The fields of a preview, or of the application. */
+  /** The fields of a preview request, or with {@code applied} of an apply request. */
   static List<ActionField> fields(ActionType action, boolean applied) {
     List<ActionField> fields = new ArrayList<>(action.fields());
     if (action.needsConfirmation()) {

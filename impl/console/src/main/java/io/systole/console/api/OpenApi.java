@@ -176,7 +176,7 @@ final class OpenApi {
         "type", "object", "required", List.copyOf(properties.keySet()), "properties", properties);
   }
 
-  /** An object from names and values in turn. */
+  /** Builds a JSON object from alternating names and values. */
   private static Map<String, Object> of(Object... pairs) {
     Map<String, Object> object = new LinkedHashMap<>();
     for (int at = 0; at < pairs.length; at += 2) {

@@ -6,11 +6,11 @@ import io.systole.console.web.Route;
 import java.util.List;
 
 /**
- * A question of the API.
+ * A read-only endpoint of the API.
  *
- * @param path below {@link Api#ROOT}
- * @param command the words of the command that prints the same result
- * @param parameters of the query; all are optional
+ * @param path the path below {@link Api#ROOT}
+ * @param command the name of the command that prints the same result
+ * @param parameters the names of the query parameters, which are all optional
  */
 record Question(String path, String command, List<String> parameters, Asker asker, boolean waits) {
 
@@ -24,7 +24,7 @@ record Question(String path, String command, List<String> parameters, Asker aske
     return new Question(path, command, List.of(parameters), asker, false);
   }
 
-  /** The same question, which waits for the cluster and limits itself. */
+  /** A copy marked as long-running: it waits for the cluster and has its own limits. */
   Question waiting() {
     return new Question(path, command, parameters, asker, true);
   }

@@ -53,7 +53,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 
-/** The table of the API's questions. Each asks the cluster anew. */
+/** The table of the API's read-only endpoints. Each request queries the cluster anew. */
 final class Questions {
 
   private static final int PAIRS = 2000;
@@ -182,7 +182,7 @@ final class Questions {
       throw AdminException.usage(
           "a CIB has no section '" + name + "'", "It has " + CibSection.known() + ".");
     }
-    // A reason in the status may quote a secret of the configuration.
+    // The status may quote a secret, so the redaction first learns the configured secrets.
     Redaction redaction = new Redaction(_ -> false);
     Element _ = redaction.of(request.session().cib().query("configuration"));
     return new Section(redaction.of(request.session().cib().query(name)));

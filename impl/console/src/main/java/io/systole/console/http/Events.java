@@ -14,7 +14,7 @@ public interface Events {
    */
   void send(String name, String data) throws IOException;
 
-  /** Produces the events of one stream. The stream ends when it returns. */
+  /** Produces the events of one stream. The stream ends when {@code run} returns. */
   @FunctionalInterface
   interface Source {
     void run(Events events) throws IOException, AdminException;

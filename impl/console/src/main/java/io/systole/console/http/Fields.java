@@ -20,7 +20,7 @@ public record Fields(ImmutableListMultimap<String, String> values) {
 
   private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F]");
 
-  /** Fields from names and values in turn. */
+  /** Builds fields from alternating names and values. */
   public static Fields of(String... pairs) {
     ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
     for (int at = 0; at < pairs.length; at += 2) {
@@ -58,12 +58,12 @@ public record Fields(ImmutableListMultimap<String, String> values) {
     }
   }
 
-  /** A text as a segment of a path, or as a part of a query. */
+  /** Percent-encodes a text for a segment of a path, or for a part of a query. */
   public static String encode(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  /** The last value of that name, unless it is empty. */
+  /** The last value of a field. Empty if the field is missing or that value is empty. */
   public Optional<String> optional(String name) {
     return values.get(name).reverse().stream().findFirst().filter(value -> !value.isEmpty());
   }
@@ -73,7 +73,7 @@ public record Fields(ImmutableListMultimap<String, String> values) {
         .orElseThrow(() -> AdminException.usage("the field '" + name + "' is missing", ""));
   }
 
-  /** All values of that name that are not empty. */
+  /** All non-empty values of a field. */
   public ImmutableList<String> all(String name) {
     return values.get(name).stream()
         .filter(value -> !value.isEmpty())
@@ -84,7 +84,7 @@ public record Fields(ImmutableListMultimap<String, String> values) {
     return optional(name).filter(value -> value.equals("true") || value.equals("on")).isPresent();
   }
 
-  /** The fields {@code PREFIX.NAME} by their {@code NAME}, also the empty ones. */
+  /** The values of the fields {@code PREFIX.NAME} by {@code NAME}, even empty values. */
   public ImmutableMap<String, String> pairs(String prefix) {
     ImmutableMap.Builder<String, String> pairs = ImmutableMap.builder();
     values.forEach((name, value) -> {

@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** One connection. It has one request at a time, which a thread of its own answers. */
+/** One HTTP connection. It serves one request at a time, each on a new thread. */
 final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   private static final Logger LOG = Logger.getLogger(HttpConnection.class.getName());
@@ -42,7 +42,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
   private final Function<Incoming, Response> handler;
   private final Duration patience;
 
-  // Only the thread of the loop uses these two.
+  // Only the thread of the event loop uses these two fields.
   private Future<?> deadline;
   private boolean answering;
 
@@ -80,7 +80,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             request.content().toString(StandardCharsets.UTF_8),
             from);
     boolean keep = HttpUtil.isKeepAlive(request);
-    // The kernel shares the processors among platform threads, so a long plan holds up no event.
+    // A platform thread is preempted by the kernel, so a long computation delays no event.
     try {
       Threads.start("request", () -> answer(() -> handler.apply(incoming), keep));
     } catch (Threads.NoThreadException e) {
@@ -88,7 +88,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     }
   }
 
-  /** Answers and closes, on the loop's own thread. */
+  /** Sends an error response and closes the connection. Runs on the event loop. */
   private void refuse(HttpResponseStatus status, String text) {
     byte[] body = text.getBytes(StandardCharsets.UTF_8);
     HttpResponse whole =
@@ -105,7 +105,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     deadline.cancel(false);
   }
 
-  /** A client that reads nothing must not make refusals pile up. */
+  /** Stops reading from a client that reads nothing, so that refusals do not pile up. */
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
     channel.config().setAutoRead(channel.isWritable());
@@ -139,7 +139,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         write(whole);
       }
     } catch (IOException | AdminException | RejectedExecutionException e) {
-      // The loop rejects work when the console ends.
+      // The event loop rejects tasks while the console shuts down.
       LOG.log(Level.FINE, "an answer was not completed", e);
     } finally {
       if (!reusable) {
@@ -148,7 +148,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     }
   }
 
-  /** The client may send its next request as soon as it has the answer. */
+  /** Sends a response, and keeps the connection open for the client's next request. */
   private void finish(HttpResponse whole) {
     deadline = closeLater();
     var _ = channel.writeAndFlush(whole).addListener(_ -> answering = false);
@@ -158,7 +158,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     response.headers().forEach(head.headers()::set);
     HttpUtil.setTransferEncodingChunked(head, true);
     HttpUtil.setKeepAlive(head, false);
-    // The source runs also if the client has gone, so that it can release what it holds.
+    // The source runs even if the client has gone, so that it can release its resources.
     var _ = channel.writeAndFlush(head);
     response.stream()
         .orElseThrow()

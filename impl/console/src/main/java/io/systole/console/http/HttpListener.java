@@ -34,7 +34,7 @@ public final class HttpListener implements AutoCloseable {
 
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
 
-  /** Only the one thread of the loop uses it. */
+  /** The open connections per client network. Only the event loop's thread uses them. */
   private final Multiset<InetAddress> connections = HashMultiset.create();
 
   private final Optional<Supplier<SSLContext>> tls;

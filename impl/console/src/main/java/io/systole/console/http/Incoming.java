@@ -7,10 +7,10 @@ import java.net.InetAddress;
 import java.util.Optional;
 
 /**
- * A request as it has arrived.
+ * An HTTP request as it was received.
  *
  * @param target the path and the query, not decoded
- * @param headers by their names in lower case
+ * @param headers the values of the headers, by their names in lower case
  */
 public record Incoming(
     String method,

@@ -7,7 +7,7 @@ public final class Limits {
 
   public static final int MAX_CONNECTIONS = 256;
 
-  /** Of these, other machines may have so many. The rest is for this machine. */
+  /** The most connections from other machines. The rest is reserved for this machine. */
   public static final int MAX_REMOTE_CONNECTIONS = 192;
 
   public static final int MAX_CONNECTIONS_PER_ADDRESS = 64;
@@ -16,13 +16,13 @@ public final class Limits {
   public static final int MAX_BODY_BYTES = 128 * 1024;
   public static final int MAX_FIELDS = 1000;
 
-  /** For a whole request to arrive, and for a client to accept an answer or an event. */
+  /** The timeout for receiving a whole request, and for sending a response or an event. */
   public static final Duration PATIENCE = Duration.ofSeconds(10);
 
   public static final int MAX_STREAMS = 48;
   public static final int MAX_STREAMS_PER_USER = 32;
 
-  /** Questions that are computed at the same time. Each may hold several CIBs. */
+  /** The most read requests that are computed at once. Each may hold several CIBs. */
   public static final int MAX_QUESTIONS = 3;
 
   public static final int MAX_ACTIONS = 8;
@@ -39,12 +39,12 @@ public final class Limits {
   public static final Duration IDLE_SESSION = Duration.ofMinutes(30);
   public static final Duration LONGEST_SESSION = Duration.ofHours(12);
 
-  /** Links, sessions and tokens are counted apart. */
+  /** The most links, sessions and tokens per user. Each kind is counted separately. */
   public static final int MAX_PER_USER = 32;
 
   public static final int MAX_OF_ALL_USERS = 1024;
 
-  /** Sessions with collected edits. Those of one have at most {@link #MAX_BODY_BYTES}. */
+  /** The most sessions with collected edits, each with at most {@link #MAX_BODY_BYTES}. */
   public static final int MAX_COLLECTING_SESSIONS = 128;
 
   public static final int MAX_TOKEN_DAYS = 3650;

@@ -5,7 +5,7 @@ import com.google.common.io.ByteSource;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** An answer: a body, or a stream of events. */
+/** An HTTP response, with a body or a stream of events. */
 public record Response(
     int status,
     ImmutableMap<String, String> headers,

@@ -1,4 +1,4 @@
-/** HTTP with limits. It knows neither users nor clusters. */
+/** An HTTP server with limits. It knows neither users nor clusters. */
 @NullMarked
 package io.systole.console.http;
 

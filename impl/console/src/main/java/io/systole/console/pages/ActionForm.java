@@ -42,19 +42,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The fields of each action. Those of a resource follow from its agent's metadata, and those of
- * options from their table.
+ * The form of an action. The fields of a resource come from its agent's metadata, and the fields of
+ * options from the table of options.
  *
- * <p>A setting has a second field with the value that the form began with. Only settings that
- * differ from it reach the action, so a form overwrites neither a hidden value nor the edit of
- * somebody else.
+ * <p>Each setting has a hidden field with its initial value. Only changed settings reach the
+ * action, so a form overwrites neither a hidden value nor the edit of somebody else.
  */
 final class ActionForm {
   private static final String FIRST = "was-";
   static final String FURTHER = "further-";
   private static final String RESOURCE = "resource";
 
-  /** These actions need more values than a link has. */
+  /** The actions that need more values than their link has, and so begin with a form. */
   private static final ImmutableSet<String> ASKING =
       ImmutableSet.of(
           "move", "ban", "create-resource", "update-resource", "add-constraint", "set-options");
@@ -62,7 +61,7 @@ final class ActionForm {
   private final Visit visit;
   private final ActionType type;
 
-  /** One name that a form offers. */
+  /** A setting that a form offers, with its help text, default value and choices. */
   private record Offer(String name, String help, String standard, List<String> choices) {}
 
   ActionForm(Visit visit, ActionType type) {
@@ -79,7 +78,7 @@ final class ActionForm {
     return type.name().equals("create-resource") && visit.value("agent").isEmpty();
   }
 
-  /** The values for the action, without settings that stay as they are. */
+  /** The values for the action, without the unchanged settings. */
   Fields values() throws AdminException {
     ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
     for (ActionField field : type.fields()) {
@@ -99,7 +98,7 @@ final class ActionForm {
         Pairs.parse(lines(FURTHER + name))
             .forEach((key, value) -> values.put(name + "." + key, value));
       } else if (!asks() && !field.isArgument() && visit.value(name).isEmpty()) {
-        // A link leaves out the default that its form then sends.
+        // A link omits the default choice, which the form sends. Both must give equal values.
         field.choices().stream().findFirst().ifPresent(standard -> values.put(name, standard));
       } else {
         values.putAll(
@@ -141,7 +140,7 @@ final class ActionForm {
     return Inputs.field(name, label, "", Inputs.select(name, choices, visit.value(name), "none"));
   }
 
-  /** The controls of those of these fields that the action has. */
+  /** The controls for the named fields. Fields that the action lacks are skipped. */
   private Html described(String... names) {
     return all(
         type.fields().stream()
@@ -149,7 +148,7 @@ final class ActionForm {
             .map(this::control));
   }
 
-  /** A link gives the arguments, and the person the options. */
+  /** The control of a field. An argument comes from the link, so its control is hidden. */
   private Html control(ActionField field) {
     String name = field.name();
     String label = Ascii.toUpperCase(name.substring(0, 1)) + name.substring(1);
@@ -180,12 +179,12 @@ final class ActionForm {
             flag("required", required)));
   }
 
-  /** The browser keeps the text. It is not sent back, because it may have a secret. */
+  /** A text area. The server never fills it in, because its text may have a secret. */
   private static Html area(String name, String label, String help) {
     return Inputs.field(name, label, help, tag("textarea", Inputs.named(name), attr("rows", 2)));
   }
 
-  /** The nodes on which the resource is not active come first. */
+  /** The choice of a node. For a move, online nodes without the resource come first. */
   private Html node() {
     Set<String> active =
         visit
@@ -307,7 +306,7 @@ final class ActionForm {
                 described("force"))));
   }
 
-  /** Whether a link, and not the form, has given a setting. */
+  /** Whether a link has preset a setting: a link sends one setting, the form sends all. */
   private boolean isGiven(String prefix) {
     return visit.fields().pairs(prefix).size() == 1;
   }
@@ -458,7 +457,7 @@ final class ActionForm {
         all(control, when(!first.isEmpty(), Inputs.hidden(FIRST + field, first))));
   }
 
-  /** A control cannot hold a secret or a line break. */
+  /** Whether a control may show a value: not if it has a secret or a line break. */
   private static boolean isShown(String name, String value) {
     return !value.contains(SecretNames.HIDDEN)
         && SecretRule.STANDARD.value(name, value).equals(value)

@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One action: its form, then its difference, plan and command line, and then its result. While
- * edits are collected, the form and the preview begin with their result.
+ * The page of one action: its form, then its difference, plan and command line, and then its
+ * result. The form and the preview start from the result of any collected edits.
  */
 final class ActionPage {
   /** The field that names the button that was pressed. */
@@ -92,7 +92,10 @@ final class ActionPage {
                 tag("div.steps", attr("id", "outcome"), attr("tabindex", -1), outcome))));
   }
 
-  /** Edits that no longer fit are left out. The preview and their own page name the reason. */
+  /**
+   * The visit as it would be after the collected edits. If they no longer apply, they are ignored
+   * here; the preview and the page of collected edits show the reason.
+   */
   private Visit afterCollected() {
     try {
       return collected.isEmpty()
@@ -125,7 +128,7 @@ final class ActionPage {
         .findFirst();
   }
 
-  /** The page from which the action is offered. */
+  /** The address of the page that offers the action. */
   private String back() {
     if (visit.now().status().resource(visit.value("resource")).isPresent()) {
       return Links.service(visit.value("resource"));
@@ -164,7 +167,7 @@ final class ActionPage {
           digest,
           together ? tag("div.buttons", attr("id", "apply"), buttons) : applyButton(buttons));
     } catch (AdminException e) {
-      // Only the sum has to be valid, so a further edit may mend this one.
+      // Only the combined edits have to be valid, so a further edit may repair this edit.
       boolean mendable = e.kind() == AdminException.Kind.CONFIGURATION;
       return all(
           cards.refusal(collected.isEmpty() ? e : obstacle.orElse(e)),

@@ -19,17 +19,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** The preview, the refusal and the result of a change, without the secrets of its values. */
+/** Renders the preview, the refusal and the result of a change, without secrets. */
 final class ChangeCards {
   /** The field that names the button that was pressed. */
   static final String STEP = "step";
 
   static final String APPLY = "apply";
 
-  /** The field with a digest of the values of the preview. Only those values are applied. */
+  /** The field with a digest of the previewed values. Only those values are applied. */
   static final String PREVIEWED = "previewed";
 
-  /** Only this process knows it, so a digest confirms no guess of a collected secret. */
+  /** The digests' key. It stays in this process, so no digest confirms a guessed secret. */
   private static final byte[] KEY = UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8);
 
   private final Visit visit;
@@ -83,7 +83,7 @@ final class ChangeCards {
         tag("div.body", tag("pre", attr("id", "command"), command)));
   }
 
-  /** The button that applies a change beside further ones, or the reason why there is none. */
+  /** The Apply button, or the reason why there is none, beside the further buttons. */
   Html apply(String selector, Html further) {
     String obstacle =
         !visit.isLive()
@@ -143,7 +143,7 @@ final class ChangeCards {
             .map(text -> tag("p.notice.tone-warning", withoutSecrets(text))));
   }
 
-  /** A message may quote a value of the configuration, of the form or of a collected edit. */
+  /** Hides the secrets that a message quotes from the CIB, the form or a collected edit. */
   private String withoutSecrets(String text) {
     String shown = visit.now().redacted(text);
     Fields given =

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The collected edits of a session, with one preview for all. */
+/** The page of the edits that a session has collected, with one preview for all. */
 final class CollectedPage {
   static final String PATH = "/collected";
   private static final String DISCARD = "discard";
@@ -65,7 +65,7 @@ final class CollectedPage {
     }
   }
 
-  /** The reminder that each page has while edits wait. */
+  /** The reminder on every page that collected edits are not applied yet. */
   static Html reminder(Request request) {
     int edits = request.collected().size();
     return when(
@@ -138,7 +138,7 @@ final class CollectedPage {
                         "Remove"))));
   }
 
-  /** The preview names the reason if the values no longer make an action. */
+  /** The command line of an edit, or just the action's name if its values are invalid. */
   private String command(Edit edit) {
     try {
       return Actions.named(edit.action()).propose(request, edit.fields()).command();

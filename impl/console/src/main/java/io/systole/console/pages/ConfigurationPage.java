@@ -234,7 +234,7 @@ final class ConfigurationPage {
                             line))));
   }
 
-  /** An element within a constraint or resource is shown with it. */
+  /** Shows an element by its id. For a nested element, shows the whole constraint or resource. */
   private Html element(String id) throws AdminException {
     Element whole =
         cib.child("configuration").stream()

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The node attributes behind the place of a service: those that its location rules read, and those
- * that its agents keep. A node that has lost its gateway or its data shows only here.
+ * The card of the node attributes that place a service: those that its location rules read, and
+ * those that its agents set. Only this card shows that a node has lost its gateway or its data.
  */
 final class DecidingAttributes {
   private static final int MAX_NAMES = 4;

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Checks the links of a finished page. A link to something that does not exist becomes text. A link
- * to something that the user would be refused is switched off, with the reason.
+ * Checks the links of a rendered page. A link to something that does not exist becomes text. A link
+ * that the user may not follow is disabled, with the reason.
  */
 final class Destinations {
   static final String READ_ONLY = "Your token may only read.";
@@ -82,7 +82,10 @@ final class Destinations {
     return readsJournals.get() ? open(address) : off(NO_RIGHT);
   }
 
-  /** The parts of a bundle and the connection to a guest are not configured. Their owner is. */
+  /**
+   * The id of the page that shows a resource. The parts of a bundle and the connection to a guest
+   * are not in the configuration, so they lead to their owner's page.
+   */
   private Optional<String> service(String id) {
     return now.hasPage(id)
         ? Optional.of(id)

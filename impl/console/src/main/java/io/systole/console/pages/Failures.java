@@ -23,21 +23,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Failed operations, each with the output of its agent. */
+/** Renders failed operations, each with the output of its agent. */
 final class Failures {
-  /** Each output is a request to a node, so only the newest failures get one. */
+  /** Each output costs a request to a node, so only the newest failures show their output. */
   private static final int MAX_OUTPUTS = 6;
 
   private static final long MAX_BYTES = 2_000_000;
 
-  /** The CIB has the time of a failure in seconds, and it may be that of the operation's begin. */
+  /** A margin: the CIB has a failure's time in seconds, perhaps that of the operation's begin. */
   private static final Duration EARLIER = Duration.ofSeconds(1);
 
   private static final Duration LATER = Duration.ofDays(1);
 
   private Failures() {}
 
-  /** The failures that the CIB has, the newest first. */
+  /** Renders the failures from the CIB, the newest first. */
   static Html of(Visit visit, List<ClusterStatus.Failure> failures) {
     List<ClusterStatus.Failure> newest =
         failures.stream()
@@ -83,7 +83,7 @@ final class Failures {
                                 Long.toString(time.getEpochSecond()))))));
   }
 
-  /** The part with the output of one failure. It is read from the journal of its node. */
+  /** Renders the agent's output for one failure, from the journal of the failure's node. */
   static Html output(Session session, Fields asked) throws AdminException {
     String node = asked.required("node");
     String resource = Links.configured(asked.required("resource"));
@@ -93,7 +93,7 @@ final class Failures {
       throw AdminException.usage("the field 'time' is no number of seconds", "");
     }
     Instant time = Instant.ofEpochSecond(Long.parseLong(seconds));
-    // The operations of a remote node are recorded where its connection was.
+    // A remote node's operations are in the journal of the node that had its connection.
     List<String> nodes = session.members().contains(node) ? List.of(node) : List.of();
     Timeline timeline =
         Timeline.read(
@@ -128,7 +128,7 @@ final class Failures {
                     .orElse("No journal has the output of the agent.")));
   }
 
-  /** The card of an incident. Equal outputs are shown once. */
+  /** The card with the agents' outputs in an incident. Equal outputs are shown once. */
   static Html outputs(List<Timeline.Event> events) {
     Set<String> seen = new HashSet<>();
     List<ClusterEvent.OperationEnded> shown =

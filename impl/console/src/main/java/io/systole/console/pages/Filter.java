@@ -11,7 +11,7 @@ import com.google.common.base.Splitter;
 import java.util.List;
 import java.util.function.Function;
 
-/** Narrows long tables. The words and the page are part of the address. */
+/** Filters long tables and splits them into pages. The URL has the filter and the page. */
 final class Filter {
   private static final int ROWS = 50;
 
@@ -49,7 +49,7 @@ final class Filter {
             attr("placeholder", hint)));
   }
 
-  /** One page of a table, with links to the others. */
+  /** Renders one page of a table, with links to the previous and the next page. */
   <T> Html table(String label, List<String> headings, List<T> items, Function<T, Html> row) {
     if (items.isEmpty()) {
       return Parts.empty(words.isEmpty() ? "There are none." : "Nothing matches the filter.");

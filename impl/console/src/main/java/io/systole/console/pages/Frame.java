@@ -37,9 +37,9 @@ final class Frame {
   private Frame() {}
 
   /**
-   * A page for a user who has logged in.
+   * Renders a page for a user who has logged in.
    *
-   * @param visit empty if the CIB cannot be read
+   * @param visit the request with the cluster's state; empty if the CIB cannot be read
    */
   static Response of(Request request, Optional<Visit> visit, Page page) throws AdminException {
     Optional<Path> file = request.site().cluster().file();
@@ -140,7 +140,10 @@ final class Frame {
         tag("button", "Log out"));
   }
 
-  /** The script shows it. The consoles of other nodes are assumed to have the same port. */
+  /**
+   * The hidden banner that the browser's script shows when the connection is lost. Its links assume
+   * that the consoles of other nodes have the same port.
+   */
   private static Html lost(Request request, String self, List<String> members) {
     Address address = request.site().address();
     List<Html> others =

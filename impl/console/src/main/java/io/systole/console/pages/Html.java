@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A piece of a page. Markup comes only from {@link #tag}, and each text is escaped, so no name or
+ * A fragment of HTML. Markup comes only from {@link #tag}, and each text is escaped, so no name or
  * output of an agent can become markup.
  */
 public final class Html {
@@ -25,7 +25,7 @@ public final class Html {
   private static final ImmutableSet<String> ADDRESSES = ImmutableSet.of("href", "src", "action");
   private static final ImmutableSet<String> EMPTY = ImmutableSet.of("input", "link", "meta");
 
-  /** Texts are escaped, so only {@link #tag} can have written this. */
+  /** Matches a link. Texts are escaped, so only {@link #tag} can have written a match. */
   private static final Pattern LINK =
       Pattern.compile("<a( [^<>]*?)?? href=\"(/[^\"]*+)\"([^<>]*+)>");
 
@@ -45,9 +45,9 @@ public final class Html {
   }
 
   /**
-   * An element.
+   * Builds an HTML element.
    *
-   * @param selector its name and classes, such as {@code p.quiet}
+   * @param selector the element's name and classes, such as {@code p.quiet}
    * @param parts attributes, texts, numbers and {@code Html}, also in lists, streams and optionals
    */
   static Html tag(String selector, Object... parts) {
@@ -85,7 +85,7 @@ public final class Html {
     return set ? Optional.of(new Attribute(name, "")) : Optional.empty();
   }
 
-  /** A picture of {@code admin.pictures}. */
+  /** Converts an SVG picture from {@code admin.pictures}. */
   static Html svg(Element element) {
     return tag(
         element.name(),
@@ -95,9 +95,9 @@ public final class Html {
   }
 
   /**
-   * The same with each link to a page of the console checked.
+   * A copy in which each link to a page of the console is rewritten.
    *
-   * @param check returns the attributes that take the place of an address
+   * @param check maps the address of a link to the attributes that replace it
    */
   Html relinked(Function<String, List<Attribute>> check) {
     return new Html(
@@ -117,7 +117,6 @@ public final class Html {
     return markup.isEmpty();
   }
 
-  /** The markup. */
   @Override
   public String toString() {
     return markup;

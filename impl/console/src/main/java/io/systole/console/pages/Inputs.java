@@ -30,7 +30,7 @@ final class Inputs {
         when(!help.isEmpty(), tag("small", help)));
   }
 
-  /** The empty choice is shown as {@code none}. */
+  /** A drop-down list. The empty choice has the label {@code none}. */
   static Html select(String name, List<String> choices, String chosen, String none) {
     return tag(
         "select",

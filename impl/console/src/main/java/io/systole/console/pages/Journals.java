@@ -19,13 +19,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Lists from the journals. Reading them asks all nodes and may wait for a lost one, so a page loads
- * them as a part of their own.
+ * Renders lists from the event journals. Reading the journals asks all nodes and may wait for a
+ * lost node, so a page loads these lists by a separate request.
  */
 final class Journals {
   private static final int MAX_RECENT = 5;
 
-  /** The size of the journals of all nodes that one request reads. */
+  /** The most bytes that one request reads from the journals of all nodes. */
   private static final long MAX_BYTES = 8_000_000;
 
   private static final long MAX_RECENT_BYTES = 500_000;
@@ -67,9 +67,9 @@ final class Journals {
   }
 
   /**
-   * The time from which on this node has records, within a span that ends now.
+   * The time at which this node's records begin, within a span that ends now.
    *
-   * @return the end of the span if it has none
+   * @return the end of the span if the node has no records
    */
   static Instant recordedSince(Session session, TimeSpan span) throws AdminException {
     List<String> self = List.of(session.configuration().node().value());
@@ -87,7 +87,7 @@ final class Journals {
         .orElse(span.to());
   }
 
-  /** An event without the forms that are meant for scripts. */
+  /** The text of an event for people, without the notation that is meant for scripts. */
   static String text(Timeline.Event event) {
     return Parts.sentence(
         switch (event.facts()) {
@@ -101,7 +101,7 @@ final class Journals {
         });
   }
 
-  /** The standard error of an agent that has failed. */
+  /** The standard error of a failed agent, if the event has any. */
   static Html output(Timeline.Event event) {
     return event.facts() instanceof ClusterEvent.OperationEnded one
             && !one.result().output().isEmpty()
@@ -117,7 +117,7 @@ final class Journals {
     };
   }
 
-  /** Plans would crowd out the operations. */
+  /** Whether to list an event as recent. Routine plans would crowd out the operations. */
   private static boolean isNews(Timeline.Event event) {
     return event.level() != Timeline.Level.INFO
         || switch (event.facts()) {

@@ -22,7 +22,7 @@ final class Links {
     return with("/configuration", "element", id);
   }
 
-  /** An action of {@code Actions}, with names and values in turn. */
+  /** The address of an action of {@code Actions}, with alternating names and values. */
   static String action(String name, String... fields) {
     return with("/actions/" + name, fields);
   }
@@ -44,12 +44,12 @@ final class Links {
         ActionPage.PREVIEW);
   }
 
-  /** A path with names and values in turn. */
+  /** A path with a query, built from alternating names and values. */
   static String with(String path, String... fields) {
     return fields.length == 0 ? path : path + "?" + Fields.of(fields).encoded();
   }
 
-  /** The id without the number of an instance. */
+  /** The id of a resource without the number of its clone instance. */
   static String configured(String id) {
     int colon = id.indexOf(':');
     return colon < 0 ? id : id.substring(0, colon);

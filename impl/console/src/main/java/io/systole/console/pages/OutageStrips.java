@@ -22,13 +22,13 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * The outages of each service on one time axis. The journals record outages and not health, so no
- * time is green.
+ * A chart of the outages of each service on one time axis. The journals record outages and not
+ * health, so no period is green.
  *
- * @param recorded the time before this has no records, and stays empty
+ * @param recorded the time at which the records begin; the chart is empty before it
  */
 record OutageStrips(TimeSpan span, Instant recorded) {
-  /** The units of a strip. An outage has at least one, so that it is visible. */
+  /** The width of a strip in SVG units. An outage is at least one unit wide, to be visible. */
   private static final long UNITS = 420;
 
   private static final ImmutableList<Duration> STEPS =
@@ -39,7 +39,7 @@ record OutageStrips(TimeSpan span, Instant recorded) {
   Html card(List<String> services, List<Incident.Outage> all) {
     ImmutableListMultimap<String, Incident.Outage> outages =
         Multimaps.index(all, Incident.Outage::service);
-    // Another node may have recorded an outage before this one began its journal.
+    // Another node may have recorded an outage before this node began its journal.
     Instant since = all.stream().map(Incident.Outage::earliest).reduce(recorded, Comparators::min);
     return Parts.cardWith(
         "Outages by service",

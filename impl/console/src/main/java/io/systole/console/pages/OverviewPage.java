@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The first page: the problems of the cluster, and the place of each service. */
+/** The start page: the problems of the cluster, and the nodes of each service. */
 final class OverviewPage {
-  /** With more nodes or services, the columns become a table. */
+  /** The most nodes that are shown as columns. A larger cluster is shown as a table. */
   private static final int MAX_COLUMNS = 5;
 
   private static final int MAX_TILES = 24;
@@ -61,7 +61,7 @@ final class OverviewPage {
                     visit.later("/parts/events")))));
   }
 
-  /** The problem of the headline. An outage matters more than the loss of a node that caused it. */
+  /** The problem for the headline. An outage ranks above the node loss that caused it. */
   private static Optional<Problem> alarm(List<Problem> problems) {
     return problems.stream()
         .filter(one -> one.severity() == Problem.Severity.CRITICAL)
@@ -147,7 +147,7 @@ final class OverviewPage {
             create);
   }
 
-  /** The stopped services, and the stopped members of the others. */
+  /** The stopped services, and the stopped members of the other services. */
   private List<String> stopped() {
     return services.stream()
         .flatMap(one ->
@@ -173,7 +173,7 @@ final class OverviewPage {
             tag(
                 "ol.chain",
                 steps.stream()
-                    // A list that is cut keeps the steps that interrupt a service.
+                    // If the list is too long, the steps that interrupt a service are kept first.
                     .sorted(
                         Comparator.comparing(
                             step -> steps.size() > MAX_STEPS && Words.tone(step) == Tone.NEUTRAL))

@@ -3,7 +3,7 @@ package io.systole.console.pages;
 /**
  * The content of a page, without its frame.
  *
- * @param live whether the browser loads it again at each change of the cluster
+ * @param live whether the browser reloads the page at each change of the cluster
  */
 record Page(String title, Html body, boolean live) {
   static Page live(String title, Html body) {

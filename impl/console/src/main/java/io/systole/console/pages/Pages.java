@@ -22,7 +22,7 @@ import java.util.concurrent.Semaphore;
 
 /** The routes of all pages. */
 public final class Pages {
-  /** Requests that ask all nodes at the same time. They must not delay the other pages. */
+  /** The most concurrent requests that ask all nodes. They must not delay the other pages. */
   private static final int MAX_INQUIRIES = 3;
 
   /** Makes the content of a page. */
@@ -62,7 +62,7 @@ public final class Pages {
         Route.post("/actions/{name}", action));
   }
 
-  /** The answer to a browser whose request has failed before it reached a page. */
+  /** The error page for a request that has failed before it reached a page. */
   public static Response failure(int status, AdminException failure) {
     return Frame.bare(status == 401 ? loginForm("/", Optional.of(failure)) : refusal(failure))
         .withStatus(status);

@@ -23,16 +23,16 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The parts that several pages have. */
+/** HTML building blocks that several pages share. */
 final class Parts {
-  /** The most items of a part that cannot be folded. */
+  /** The most items in a list that cannot be folded. */
   static final int MAX_ITEMS = 50;
 
   private static final int OPEN_ROWS = 10;
   private static final int MAX_ROWS = 300;
   private static final int MAX_NAMES = 3;
 
-  /** Pictures of up to so many pixels can be read in half a row of cards, or in a whole one. */
+  /** The widest picture, in pixels, that is readable in half a row of cards (large: a row). */
   private static final int SMALL_PICTURE = 700;
 
   private static final int LARGE_PICTURE = 1500;
@@ -40,7 +40,7 @@ final class Parts {
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
-  /** A part whose facts may be refused or missing. */
+  /** Renders a part of a page. Fails if the data is missing or the user may not see it. */
   @FunctionalInterface
   interface Source {
     Html get() throws AdminException;
@@ -48,7 +48,7 @@ final class Parts {
 
   private Parts() {}
 
-  /** The first sentence of a page. */
+  /** The headline of a page: one sentence, with details and buttons. */
   static Html answer(Tone tone, String sentence, Object detail, Html buttons) {
     return tag(
         "div.answer." + tone.styleClass(),
@@ -77,7 +77,7 @@ final class Parts {
     return tag("p.empty", sentence);
   }
 
-  /** The part, or the reason why it is missing. */
+  /** Renders a part of a page, or the reason why the part is missing. */
   static Html orReason(Source source) {
     try {
       return source.get();
@@ -88,7 +88,7 @@ final class Parts {
     }
   }
 
-  /** A list whose later items are folded. Those after {@link #MAX_ROWS} are only counted. */
+  /** A list whose later items are folded. Items beyond {@link #MAX_ROWS} are only counted. */
   static <T> Html rows(List<T> items, String ifNone, Function<T, Html> row) {
     return items.isEmpty()
         ? empty(ifNone)
@@ -105,7 +105,7 @@ final class Parts {
         when(items.size() > MAX_ROWS, empty("and ", items.size() - MAX_ROWS, " more")));
   }
 
-  /** The first items, and the others behind a switch that counts them. */
+  /** Shows the first items, and folds the others under a label with their number. */
   static <T> Html folded(List<T> items, int open, String noun, Function<List<T>, Html> shown) {
     return items.size() <= open + 1
         ? shown.apply(items)
@@ -117,7 +117,7 @@ final class Parts {
                 shown.apply(items.subList(open, items.size()))));
   }
 
-  /** A table whose empty headings stand above buttons. */
+  /** A table. An empty heading marks a column of buttons. */
   static Html table(String label, List<String> headings, Stream<Html> rows) {
     Stream<Html> heads =
         headings.stream()
@@ -137,7 +137,7 @@ final class Parts {
     return Arrays.stream(cells).map(cell -> tag("td", cell));
   }
 
-  /** Wide content scrolls by itself, also by keyboard. */
+  /** Wraps wide content in a box that scrolls, also by keyboard. */
   static Html scroll(String label, Html content) {
     return tag(
         "div.scroll",
@@ -148,7 +148,7 @@ final class Parts {
   }
 
   /**
-   * A picture shrinks to its card. Where that makes it hard to read, a switch restores its size.
+   * A picture that shrinks to fit its card. If it gets hard to read, a switch restores its size.
    */
   static Html picture(String label, Element svg) {
     double width = Double.parseDouble(svg.attribute("width", "0"));
@@ -160,17 +160,17 @@ final class Parts {
         scroll(label, Html.svg(svg)));
   }
 
-  /** A list of {@link #setting} and {@link #fact}. */
+  /** A list of entries made by {@link #setting} and {@link #fact}. */
   static Html facts(List<Html> entries, String ifNone) {
     return entries.isEmpty() ? empty(ifNone) : tag("dl.facts", entries);
   }
 
-  /** A value in effect with its origin, unless it is a secret. */
+  /** A list entry with a setting's effective value and origin. A secret value is hidden. */
   static Html setting(String prefix, Setting setting) {
     return fact(prefix + setting.name(), setting.withoutSecret().value(), origin(setting));
   }
 
-  /** The origin of a value, unless it is the usual one. */
+  /** The origin of a value; empty for a plain value that the element sets itself. */
   static String origin(Setting setting) {
     boolean usual =
         setting.source() == Setting.Source.OWN
@@ -200,7 +200,7 @@ final class Parts {
     return tag("a.name", attr("href", Links.node(name)), name);
   }
 
-  /** The script adds the relative time, and converts to the zone of the browser. */
+  /** A time in UTC. The browser's script adds the relative time and the local time zone. */
   static Html time(Instant time) {
     return tag("time", attr("datetime", time.truncatedTo(ChronoUnit.MILLIS)), EXACT.format(time));
   }
@@ -219,7 +219,7 @@ final class Parts {
     return number + " " + noun + (number == 1 ? "" : "s");
   }
 
-  /** Such as "a, b and c", or "a, b and 7 more". */
+  /** Joins names as "a, b and c", or as "a, b and 7 more". */
   static String names(Collection<String> names) {
     List<String> shown = new ArrayList<>(names);
     if (shown.size() > MAX_NAMES) {
@@ -231,7 +231,7 @@ final class Parts {
         : String.join(", ", shown.subList(0, shown.size() - 1)) + " and " + shown.getLast();
   }
 
-  /** A message with a full stop. Its first letter stays, because it may begin with a name. */
+  /** Adds a full stop. Only known first words are capitalized, since others may be names. */
   static String sentence(String message) {
     String text =
         message.matches(

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The cluster at an earlier time, and the reasons for the place that a resource had then. */
+/** The page of the cluster at an earlier time, with the reasons for a resource's placement. */
 final class PastPage {
 
   static final String PATH = "/past";
@@ -45,7 +45,7 @@ final class PastPage {
     this.about = visit.value(ABOUT).strip();
   }
 
-  /** A card with links to some plans, for the page of their incident. */
+  /** The card with links to the plans of an incident. */
   static Html plans(List<Source> plans) {
     return when(!plans.isEmpty(), Parts.card("Plans", planRows(plans, "")));
   }
@@ -201,7 +201,7 @@ final class PastPage {
         failures(reasons.failures()));
   }
 
-  /** The elements are no links, since the configuration may have lost them. */
+  /** A table of scores. Elements are not linked, since they may have been deleted meanwhile. */
   private static Html scores(ScoreTable table) {
     return Parts.table(
         "Scores of " + table.resource(),

@@ -15,19 +15,19 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds the actions that a user may take, from their descriptions alone. An action is tried on a
- * copy with the values of its link. If these make no change, the user's rights to its object count.
+ * Finds the actions that a user may take, by trying each on a copy of the CIB with the values of
+ * its link. If these values make no change, the user's rights to the action's object decide.
  */
 final class PermittedActions {
-  /** A page spends no more time on trials. Its next update goes on with the rest. */
+  /** The most time that a page spends on trials. Its next update tries the other actions. */
   private static final Duration BUDGET = Duration.ofSeconds(1);
 
-  /** A link without a node is tried with this many. */
+  /** The most nodes with which an action is tried if its link names no node. */
   private static final int MAX_NODES = 3;
 
   private static final int MAX_KEPT = 10_000;
 
-  /** The groups of a user and the status can change without the configuration. */
+  /** Results expire, since a user's groups or the status may change without the configuration. */
   private static final Duration KEPT = Duration.ofSeconds(30);
 
   private static final Cache<Trial, Boolean> RECENT =
@@ -76,7 +76,7 @@ final class PermittedActions {
     }
   }
 
-  /** If the rights cannot be found out, all is offered. The cluster then gives the reason. */
+  /** Empty if the rights are unknown: all actions are offered, and the cluster may refuse them. */
   private static Optional<Rights> rights(Visit visit) {
     try {
       return visit.isLive() ? visit.now().rights(visit.request().user()) : Optional.empty();
@@ -114,7 +114,7 @@ final class PermittedActions {
     try {
       return own.to(visit.session(), type.propose(visit.request(), fields).action());
     } catch (AdminException e) {
-      // The link lacks a value that its form asks for.
+      // The link lacks a value that the action's form asks for.
       return Rights.Answer.OPEN;
     }
   }

@@ -14,9 +14,7 @@ import io.systole.console.http.Fields;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * The form of an action whose arguments a person types or chooses. A link may give first values.
- */
+/** The form of an action whose arguments a person types or chooses. A link may preset them. */
 record PlainForm(Visit visit, ActionType type) {
 
   private static final ImmutableSet<String> ACTIONS =
@@ -34,9 +32,7 @@ record PlainForm(Visit visit, ActionType type) {
     return ACTIONS.contains(type.name());
   }
 
-  /**
-   * @param options makes the control of a field that is no argument
-   */
+  /** @param options makes the control of a field that is an option, not an argument */
   Html controls(Function<ActionField, Html> options) {
     return all(
         type.fields().stream()
@@ -44,7 +40,7 @@ record PlainForm(Visit visit, ActionType type) {
             .map(field -> field.isArgument() ? argument(field) : options.apply(field)));
   }
 
-  /** A secret is typed after the preview. So no page and no collected edit holds it. */
+  /** The input for a secret. It follows the preview, so no page or collected edit holds it. */
   Html secret() {
     return all(
         inputs()
@@ -60,7 +56,7 @@ record PlainForm(Visit visit, ActionType type) {
                         attr("autocomplete", "new-password")))));
   }
 
-  /** The secret that was sent with the button that applies the action. */
+  /** The secret that the browser has sent with the Apply button. */
   Fields typedSecret() {
     return inputs()
         .map(field -> Fields.of(field.name(), visit.value(field.name())))

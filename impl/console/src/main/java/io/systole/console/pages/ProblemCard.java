@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows problems, each with the actions that help, and the failovers. */
+/** Renders the cards of the problems, each with its remedies, and of the failovers. */
 record ProblemCard(Situation now) {
 
   Html of(List<Problem> problems) {
@@ -23,7 +23,7 @@ record ProblemCard(Situation now) {
         Parts.list("ul.rows.problems", problems, this::item));
   }
 
-  /** The services that could not fail over come first. */
+  /** The failover card. The services that could not fail over come first. */
   Html failovers(List<Failover> all) {
     return Html.when(
         !all.isEmpty(),
@@ -88,7 +88,7 @@ record ProblemCard(Situation now) {
     };
   }
 
-  /** A confirmation of a fencing is on the node's page, behind its warning. */
+  /** The button of a remedy. Confirming a fencing is only on the node's page, with a warning. */
   private static Optional<Html> button(Problem.Remedy remedy) {
     String name = remedy.subject();
     return Optional.ofNullable(
@@ -102,7 +102,7 @@ record ProblemCard(Situation now) {
         });
   }
 
-  /** Any other scheme could run a script. */
+  /** Only HTTP and HTTPS addresses become links. Any other scheme could run a script. */
   private static boolean isLink(String runbook) {
     return runbook.matches("(?i)https?://\\S+");
   }

@@ -36,15 +36,15 @@ import java.util.stream.Stream;
 
 /** The page of the rehearsed failures and the checks of the cluster. */
 final class ResiliencePage {
-  /** It sends {@code progress} in percent, and then {@code result} as markup. */
+  /** The path of the stream that sends {@code progress} in percent, then {@code result} as HTML. */
   static final String STREAM = "/resilience/rehearsal";
 
   private static final int PAIRS = 2000;
 
-  /** With more resources, a rehearsal takes so long that it begins only on request. */
+  /** With more resources than this, a rehearsal is slow and begins only on request. */
   private static final int MAX_UNASKED = 60;
 
-  /** With more services, the columns become one list. */
+  /** With more services than this, the table becomes a list. */
   private static final int MAX_COLUMNS = 8;
 
   private ResiliencePage() {}
@@ -113,7 +113,7 @@ final class ResiliencePage {
     });
   }
 
-  /** The rehearsal ends when the browser has left. */
+  /** Sends the progress. If the browser has left, the exception ends the rehearsal. */
   private static void progress(Events events, int percent) {
     try {
       events.send("progress", Integer.toString(percent));

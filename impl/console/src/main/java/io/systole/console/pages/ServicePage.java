@@ -33,12 +33,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The page of a service: its state, and the reasons for its place. */
+/** The page of a service: its state, and the reasons for its placement. */
 final class ServicePage {
-  /** With more services, the picture has only the direct constraints. */
+  /** With more services than this, the diagram shows only the direct constraints. */
   private static final int MAX_BOXES = 4;
 
-  /** Further tables of scores, and further nodes in each, are folded. */
+  /** The score tables, and the rows of each, that are shown. Further ones are folded. */
   private static final int MAX_TABLES = 4;
 
   private static final int MAX_ROWS = 5;

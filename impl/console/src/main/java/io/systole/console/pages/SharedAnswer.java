@@ -3,7 +3,7 @@ package io.systole.console.pages;
 import io.systole.admin.AdminException;
 import org.jspecify.annotations.Nullable;
 
-/** An answer of the daemons that several open pages need. Only the first page asks for it. */
+/** A cached answer of the daemons that several open pages need. Only the first page asks. */
 final class SharedAnswer<T> {
   @FunctionalInterface
   interface Question<T> {
@@ -13,7 +13,7 @@ final class SharedAnswer<T> {
   private @Nullable T answer;
   private @Nullable AdminException failure;
 
-  /** A failure is kept too, so that pages do not wait in turn for a daemon that hangs. */
+  /** A failure is cached too, so that the pages do not each wait for a daemon that hangs. */
   synchronized T get(Question<T> question) throws AdminException {
     if (failure != null) {
       throw failure;

@@ -46,9 +46,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The facts that follow from one CIB, as one user sees it. Each is computed at its first use. */
+/** The facts that follow from one CIB, as one user sees it. Each fact is computed lazily. */
 final class Situation {
-  /** All open pages ask for the same CIB after a change. Users with access lists have their own. */
+  /** After a change all open pages need the same CIB, but each user with access lists another. */
   private static final int MAX_KEPT = 8;
 
   /** Rules depend on the time, so the facts of an unchanged CIB expire too. */
@@ -112,17 +112,17 @@ final class Situation {
     return RECENT.asMap().computeIfAbsent(view.cib(), cib -> new Situation(cib, view.whole()));
   }
 
-  /** The facts of an edited copy of the user's part. They are for forms. */
+  /** The facts of an edited copy of the user's part of the CIB, for use in forms. */
   static Situation ofCopy(Element cib) {
     return new Situation(cib, cib);
   }
 
-  /** Empty if no access list applies to the user. */
+  /** The user's rights; empty if no access list applies to the user. */
   Optional<Rights> rights(String user) throws AdminException {
     return Rights.of(cib, user);
   }
 
-  /** Names the whole configuration. It covers the secrets, so it is not for pages. */
+  /** A digest of the whole configuration. It covers the secrets, so no page may show it. */
   String configurationDigest() {
     return cib.child("configuration").orElse(cib).digest().toString();
   }
@@ -132,12 +132,12 @@ final class Situation {
     return ids.get().contains(id);
   }
 
-  /** Whether it is a configured resource that the user may see. */
+  /** Whether the id names a configured resource that the user may see. */
   boolean hasPage(String id) {
     return resources.get().contains(id) && status().resource(id).isPresent();
   }
 
-  /** The whole CIB, with its secrets. It fails if a result would reveal hidden parts. */
+  /** The whole CIB, with its secrets. Fails if access lists hide a part of the cluster. */
   Element wholeCib() throws AdminException {
     if (isPartial()) {
       throw Visibility.refusal("this page");
@@ -160,17 +160,17 @@ final class Situation {
     return withoutSecrets;
   }
 
-  /** A text that may quote a secret of the configuration, without it. */
+  /** Removes the configuration's secrets from a text that may quote them. */
   String redacted(String text) {
     return redaction.of(text);
   }
 
-  /** Whether access lists hide more than secrets, alerts and access lists. */
+  /** Whether more than secrets, alerts and access lists is hidden from the user. */
   boolean isPartial() {
     return !visibility.showsCluster();
   }
 
-  /** Empty if the CIB does not have it. */
+  /** Whether the cluster has quorum; empty if the CIB lacks that attribute. */
   Optional<Boolean> quorum() {
     return quorum;
   }
@@ -195,7 +195,7 @@ final class Situation {
     return states.get();
   }
 
-  /** The user's part of the cluster. It is for values, and not for states or plans. */
+  /** The user's part of the cluster. Use it to read values, but not for states or plans. */
   ClusterState cluster() {
     return cluster.get();
   }
@@ -205,7 +205,7 @@ final class Situation {
         .reasons(explained.get(), Progress.NONE, name, Optional.empty());
   }
 
-  /** With all that the daemons add, if they answer the user. */
+  /** The cluster's problems, with those that the daemons report if they answer the user. */
   List<Problem> problems(Visit visit) {
     if (!visit.isLive() || !hasStatus()) {
       return report().problems();
@@ -233,7 +233,7 @@ final class Situation {
 
   /** The failed operations of a resource and all its parts, the newest first. */
   List<ClusterStatus.Failure> failures(String id) {
-    // The parts of a bundle and the connection to a guest are not configured.
+    // The parts of a bundle and the connection to a guest are not in the configuration.
     Set<String> primitives =
         status().failures().isEmpty()
             ? Set.of()

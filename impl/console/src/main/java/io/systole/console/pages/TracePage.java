@@ -8,7 +8,7 @@ import io.systole.admin.pictures.Tone;
 import io.systole.admin.status.AgentTrace;
 import java.util.Optional;
 
-/** Waits for the next call of a resource's agent, and shows its trace. */
+/** The page that waits for the next call of a resource's agent, and shows its trace. */
 final class TracePage {
   private TracePage() {}
 
@@ -17,7 +17,7 @@ final class TracePage {
     return Page.fixed("Trace of " + id, content(visit, id));
   }
 
-  /** Nodes that do not answer are a finding of the page, as on the page of incidents. */
+  /** Unreachable nodes give a warning and not an error page, as on the page of incidents. */
   private static Html content(Visit visit, String id) throws AdminException {
     Html buttons =
         all(

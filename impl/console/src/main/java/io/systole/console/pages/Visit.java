@@ -14,7 +14,7 @@ import java.util.List;
 /**
  * One request for a page, with the cluster as its user sees it.
  *
- * @param read when the CIB was read
+ * @param read the time at which the CIB was read
  */
 record Visit(Request request, Fields fields, Situation now, Instant read) {
   static Visit of(Request request) throws AdminException {
@@ -26,7 +26,7 @@ record Visit(Request request, Fields fields, Situation now, Instant read) {
     return request.session();
   }
 
-  /** Whether it is about a cluster that runs, and not about a saved CIB. */
+  /** Whether the console shows a running cluster, and not a saved CIB. */
   boolean isLive() {
     return request.site().cluster().file().isEmpty();
   }
@@ -40,7 +40,7 @@ record Visit(Request request, Fields fields, Situation now, Instant read) {
     return fields.all(name);
   }
 
-  /** A part that the browser loads by itself. A saved CIB has no such parts. */
+  /** A placeholder that the browser fills by a separate request. A saved CIB gets a note. */
   Html later(String address) {
     return isLive()
         ? tag("div", attr("data-part", address), Parts.empty("Loading…"))

@@ -30,9 +30,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The page that plays failures and changes on a copy of the CIB. */
+/** The page that simulates failures and changes on a copy of the CIB. */
 final class WhatIfPage {
-  /** The most assumptions of a scenario. More choices than these are shown as a list. */
+  /** The most assumptions in a scenario, and the most checkboxes before a list replaces them. */
   private static final int MAX_ASSUMPTIONS = 64;
 
   private static final ImmutableList<String> FIELDS =

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The word and the colour of each state, the same on all pages. */
+/** The label and the colour of each state, the same on all pages. */
 final class Words {
   private Words() {}
 
@@ -74,7 +74,7 @@ final class Words {
     return of(node.condition()) + (node.fault().isPresent() ? ", sick" : "");
   }
 
-  /** Stands for the empty list of a node's services. */
+  /** The text in place of the list of services for a node that has none. */
   static String noService(ClusterStatus.Node node, boolean partial) {
     if (node.condition() == ClusterStatus.Condition.UNCLEAN) {
       return "Services may run here until it is fenced.";
@@ -82,7 +82,7 @@ final class Words {
     return partial ? "None of your services runs here." : "No service runs here.";
   }
 
-  /** Such as "2 of 3": the instances of the primitives that work, and those that should. */
+  /** The working and the wanted instances of a service's primitives, such as "2 of 3". */
   static String count(Service service) {
     List<InstanceHealth> counted = counted(service);
     return counted.stream().mapToInt(InstanceHealth::working).sum()
@@ -90,7 +90,7 @@ final class Words {
         + counted.stream().mapToInt(one -> one.wanted() > 0 ? one.wanted() : one.limit()).sum();
   }
 
-  /** A bundle counts by its content, or else by its containers. */
+  /** The primitives to count. For a bundle: its inner resource, or else its containers. */
   private static List<InstanceHealth> counted(Service service) {
     if (!service.kind().equals("bundle")) {
       return service.primitives();
@@ -106,7 +106,7 @@ final class Words {
         : content;
   }
 
-  /** Whether a bundle has named a resource or node, with such an ending. */
+  /** Whether the name is one that a bundle generates: its id, then the given ending. */
   private static boolean isMadeBy(Service service, String name, String ending) {
     return service.kind().equals("bundle")
         && name.matches(Pattern.quote(service.id()) + "-(" + ending + ")");
@@ -117,7 +117,7 @@ final class Words {
     return service.deviations().stream().findFirst().map(InstanceHealth::sentence);
   }
 
-  /** The state of a service. It links to the reasons. */
+  /** The state of a service, as a link to the page with the reasons. */
   static Html state(Service service) {
     return tag(
         "a.state." + tone(service.state()).styleClass(),
@@ -146,7 +146,7 @@ final class Words {
         : step.interrupts() ? Tone.WARNING : Tone.NEUTRAL;
   }
 
-  /** Such as "Move web from node1 to node2". */
+  /** A step as a sentence, such as "Move web from node1 to node2". */
   static String step(Step step) {
     return step.kind() != Step.Kind.FENCE && step.resource().equals(Visibility.HIDDEN)
         ? step.kind().verb() + " a service that you may not see"

@@ -6,9 +6,9 @@ import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 
 /**
- * Where browsers reach a console.
+ * The address at which browsers reach a console.
  *
- * @param names the values of {@code Host} that it accepts, without a port; links have the first
+ * @param names the accepted values of {@code Host}, without a port; links use the first
  * @param loopback whether only this machine can connect
  */
 public record Address(boolean tls, ImmutableList<String> names, int port, boolean loopback) {
@@ -17,24 +17,24 @@ public record Address(boolean tls, ImmutableList<String> names, int port, boolea
     return url(names.getFirst());
   }
 
-  /** The console of another machine that is set up as this one. */
+  /** The URL of the console on another host, assuming the same scheme and port. */
   public String url(String host) {
     return scheme() + HostAndPort.fromParts(host, port);
   }
 
-  /** The address that logs in with the key of a link. */
+  /** The URL that logs a user in with the key of a link. */
   public String link(String key) {
     return url() + "/login/" + key;
   }
 
-  /** One spelling of a host name or address. */
+  /** The canonical spelling of a host name or address. */
   public static String canonical(String host) {
     return host.indexOf('%') < 0 && InetAddresses.isInetAddress(host)
         ? InetAddresses.toAddrString(InetAddresses.forString(host))
         : Ascii.toLowerCase(host);
   }
 
-  /** A proxy may add TLS. */
+  /** Whether the origin is this console. HTTPS is always accepted, as a proxy may add TLS. */
   boolean isOrigin(String origin, String host) {
     return origin.equals(scheme() + host) || origin.equals("https://" + host);
   }
@@ -43,12 +43,12 @@ public record Address(boolean tls, ImmutableList<String> names, int port, boolea
     return tls ? "https://" : "http://";
   }
 
-  /** Browsers send a cookie to all ports of a host, so each port has a name of its own. */
+  /** The cookie's name. It has the port, since browsers send a cookie to all ports of a host. */
   String cookie() {
     return (tls ? "__Host-" : "") + "systole-" + port;
   }
 
-  /** Any port passes, since a tunnel may have another. */
+  /** Whether a Host header names this console. The port is ignored: a tunnel may change it. */
   boolean accepts(String host) {
     try {
       return names.contains(canonical(HostAndPort.fromString(host).getHost()));

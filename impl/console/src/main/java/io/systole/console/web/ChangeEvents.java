@@ -43,7 +43,7 @@ public final class ChangeEvents {
       CountDownLatch next = watch.next();
       try {
         Cluster.View view = request.view();
-        // The version also counts changes that the user may not read.
+        // The version is not compared, since it also counts changes that the user may not read.
         Element content =
             view.cib()
                 .without("admin_epoch")
@@ -61,7 +61,7 @@ public final class ChangeEvents {
         }
         last = failure;
       }
-      // The beat is steady, so that it reveals no hidden change.
+      // The heartbeat has a fixed period, so that its timing reveals no hidden change.
       if (System.nanoTime() - beat >= HEARTBEAT.toNanos()) {
         events.send("alive", "{}");
         beat = System.nanoTime();

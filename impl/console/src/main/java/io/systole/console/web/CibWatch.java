@@ -12,12 +12,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** The one subscription of a console. It counts changes, and passes on nothing of their content. */
+/** The console's only subscription to the CIB. It signals changes, but not their content. */
 final class CibWatch implements AutoCloseable {
 
   private static final Logger LOG = Logger.getLogger(CibWatch.class.getName());
 
-  /** Changes that follow each other more closely are counted as one. */
+  /** Changes within this time of each other are signalled as one. */
   private static final Duration GAP = Duration.ofMillis(300);
 
   private static final Duration RETRY = Duration.ofMillis(400);
@@ -46,7 +46,7 @@ final class CibWatch implements AutoCloseable {
         });
   }
 
-  /** Without the thread, pages would show an old state for ever. The unit starts a new console. */
+  /** Halts the process, or pages would show an old state for ever. Systemd restarts it. */
   private void failed(Throwable cause) {
     if (!isClosed()) {
       Halt.after(() -> LOG.log(Level.SEVERE, "the console stops", cause), INTERNAL_ERROR);
@@ -85,7 +85,7 @@ final class CibWatch implements AutoCloseable {
         publish();
       } while (!lost.get() && !Uninterruptibles.awaitUninterruptibly(closed, GAP));
     } catch (AdminException e) {
-      // Each user's own query reports the reason.
+      // Users see the reason when their own queries fail.
       LOG.log(Level.FINE, "the CIB cannot be watched", e);
     }
   }

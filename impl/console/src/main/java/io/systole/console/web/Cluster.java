@@ -31,7 +31,7 @@ public final class Cluster implements AutoCloseable {
 
   static final String COMMAND = "console";
 
-  /** The groups of a user can change without a change of the CIB. */
+  /** Cached views expire, since a user's groups can change without a change of the CIB. */
   private static final Duration OLDEST_VIEW = Duration.ofSeconds(10);
 
   private static final int MAX_VIEWS = 8;
@@ -41,21 +41,21 @@ public final class Cluster implements AutoCloseable {
   private static final User OWNER = User.local(System.getProperty("user.name"), "0");
 
   /**
-   * A CIB as one user may read it, and when it was read. It has that user's secrets.
+   * The CIB as one user may read it, with the secrets that this user may read.
    *
-   * @param whole the same version without access lists, for computations
+   * @param whole the same version without filtering by access lists, for computations
    */
   public record View(Element cib, Element whole, Instant time) {}
 
   /**
-   * @param until opens at the next change of a cluster that runs
+   * @param until the latch that opens at the next change of a running cluster
    * @param saved the version of a saved CIB's file
    */
   private record Known(View view, CountDownLatch until, Optional<FileVersion> saved) {}
 
   private record FileVersion(FileTime modified, long size, @Nullable Object key) {}
 
-  /** The requests of one user share one query. */
+  /** The cached view of one user, so that the user's requests share one query. */
   private static final class Slot {
     @Nullable Known known;
   }
@@ -81,9 +81,9 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * A saved CIB. It is read at once, with the rights of this process.
+   * Opens a saved CIB. The file is read at once, with the rights of this process.
    *
-   * @param configuration of a node, for its agents; it need not exist
+   * @param configuration a node's configuration file, to find agents; it need not exist
    */
   public static Cluster ofFile(Path file, Path configuration) throws AdminException {
     Cluster cluster = new Cluster(configuration, Optional.of(file));
@@ -91,7 +91,7 @@ public final class Cluster implements AutoCloseable {
     return cluster;
   }
 
-  /** The saved CIB; empty for a cluster that runs. */
+  /** The file of the saved CIB; empty for a running cluster. */
   public Optional<Path> file() {
     return file;
   }
@@ -126,8 +126,8 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * The cluster may change between the two queries. If it keeps doing so, the changed parts count
-   * as hidden.
+   * Reads the user's part and the whole CIB, and retries if the CIB changes in between. After the
+   * last try, the changed parts count as hidden.
    */
   private View read(User user) throws AdminException {
     try (Session own = session(user, _ -> {});
@@ -155,7 +155,7 @@ public final class Cluster implements AutoCloseable {
         || Duration.between(known.view().time(), Instant.now()).abs().compareTo(OLDEST_VIEW) > 0;
   }
 
-  /** Empty if the file cannot be examined. The query then reports the reason. */
+  /** Empty if the file cannot be examined. The query of the CIB then reports the reason. */
   private static Optional<FileVersion> version(Path file) {
     try {
       BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
@@ -165,7 +165,7 @@ public final class Cluster implements AutoCloseable {
     }
   }
 
-  /** Frees the CIBs that are kept for pages. A saved one stays until its file changes. */
+  /** Frees the CIBs that are cached for pages. A saved CIB stays until its file changes. */
   public void forgetViews() {
     if (file.isEmpty()) {
       views.invalidateAll();

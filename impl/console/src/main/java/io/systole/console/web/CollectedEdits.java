@@ -24,12 +24,12 @@ public final class CollectedEdits {
     this.logins = logins;
   }
 
-  /** The edits of a request's session, the oldest first. A token has none. */
+  /** The edits of a request's session, the oldest first. A request with a token has none. */
   public synchronized ImmutableList<Edit> of(Request request) {
     return session(request).map(bySession::get).orElse(ImmutableList.of());
   }
 
-  /** Replaces the edits of a session, unless another of its windows has done so meanwhile. */
+  /** Replaces the edits of a session. Fails if another browser window has changed them. */
   public synchronized void replace(Request request, List<Edit> known, List<Edit> wanted)
       throws AdminException {
     request.requireRightToChange();
@@ -62,7 +62,7 @@ public final class CollectedEdits {
     }
   }
 
-  /** Removes the edits that were applied. Those that were added meanwhile stay. */
+  /** Removes the edits that were applied. Edits that were added meanwhile stay. */
   public synchronized void applied(Request request, List<Edit> done) {
     List<Edit> left = new ArrayList<>(of(request));
     done.forEach(left::remove);

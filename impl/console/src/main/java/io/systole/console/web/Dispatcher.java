@@ -38,7 +38,7 @@ public final class Dispatcher {
   private final Semaphore actions = new Semaphore(Limits.MAX_ACTIONS, true);
   private final Multiset<String> streams = HashMultiset.create();
 
-  /** The first route that matches answers. */
+  /** A request goes to the first route that matches. */
   public Dispatcher(Site site, ImmutableList<Route> routes, Failures failures) {
     this.site = site;
     this.routes = routes;
@@ -116,7 +116,7 @@ public final class Dispatcher {
     } finally {
       turns.release();
       if (route.kind() == Route.Kind.ACTION) {
-        // The next page must show the change, also if the watch has not received it yet.
+        // The next page must show the change, even if the watch has not received it yet.
         site.cluster().watch().publish();
       }
     }

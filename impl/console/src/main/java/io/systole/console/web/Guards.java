@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Refuses requests that other sites have caused, and restricts what browsers do with answers. */
+/** Refuses cross-site requests, and adds the security headers to responses. */
 final class Guards {
 
   private static final ImmutableMap<String, String> HEADERS =
@@ -51,7 +51,7 @@ final class Guards {
     }
   }
 
-  /** A browser adds a cookie by itself, but never a token. */
+  /** Checks the CSRF token of a session's POST. API tokens need none: no browser adds them. */
   static void requireCsrf(Request request) throws AdminException {
     if (!request.incoming().method().equals("POST")
         || request.identity().filter(Identity::isSession).isEmpty()) {

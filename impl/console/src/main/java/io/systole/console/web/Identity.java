@@ -7,9 +7,9 @@ import io.systole.console.http.Incoming;
 import java.util.Optional;
 
 /**
- * The user of a request, and the key that has proved it.
+ * The user of a request, and the key that has authenticated the user.
  *
- * @param isSession whether the key is a cookie; otherwise it is a token
+ * @param isSession whether the key is a session cookie; otherwise it is a token
  */
 record Identity(User user, String key, boolean isSession) {
 

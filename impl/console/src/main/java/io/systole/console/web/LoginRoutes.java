@@ -8,7 +8,7 @@ import io.systole.console.http.Limits;
 import io.systole.console.http.Response;
 import java.time.Duration;
 
-/** Begins and ends sessions. The pages have the form, at {@code GET /login}. */
+/** The routes that log in and out. The pages serve the form, at {@code GET /login}. */
 public final class LoginRoutes {
 
   public static final String LOGIN = "/login";
@@ -22,7 +22,7 @@ public final class LoginRoutes {
         Route.post("/logout", LoginRoutes::logout).as(Route.Kind.LONG));
   }
 
-  /** Sends a browser to the form, and afterwards back to the page that it wanted. */
+  /** Redirects a browser to the login form, and afterwards back to the page that it wanted. */
   public static Response toForm(Incoming incoming) {
     return Response.redirect(
         incoming.target().equals("/")

@@ -24,7 +24,7 @@ import java.util.function.IntConsumer;
 /** A request that has passed the guards. */
 public final class Request implements AutoCloseable {
 
-  /** The field of a form that carries {@link #csrf}. The header {@code X-CSRF-Token} does too. */
+  /** The form field for {@link #csrf}. The header {@code X-CSRF-Token} is an alternative. */
   public static final String CSRF = "csrf";
 
   private static final int MAX_NOTICES = 100;
@@ -65,7 +65,7 @@ public final class Request implements AutoCloseable {
     return incoming.method().equals("POST") ? Fields.parse(incoming.body()) : incoming.query();
   }
 
-  /** The name of the user. It is empty on an open route. */
+  /** The name of the user; empty on a route that needs no login. */
   public String user() {
     return identity.map(known -> known.user().name()).orElse("");
   }
@@ -74,7 +74,7 @@ public final class Request implements AutoCloseable {
     return identity.filter(Identity::isSession).map(known -> Logins.csrf(known.key())).orElse("");
   }
 
-  /** Access to the cluster with the user's rights. It ends with the answer, or with its stream. */
+  /** Access to the cluster with the user's rights. It closes when the response or stream ends. */
   public Session session() {
     if (session.isEmpty()) {
       session = Optional.of(site.cluster().session(identity.orElseThrow().user(), notices::offer));
@@ -82,7 +82,7 @@ public final class Request implements AutoCloseable {
     return session.get();
   }
 
-  /** The first warnings and reasons of waits that the session has reported. */
+  /** The warnings and reasons for waiting that the session has reported, up to a limit. */
   public ImmutableList<String> notices() {
     return ImmutableList.copyOf(notices);
   }
@@ -105,12 +105,12 @@ public final class Request implements AutoCloseable {
     return site.collected().of(this);
   }
 
-  /** Whether its token allows only questions. */
+  /** Whether the request has a read-only token. */
   public boolean isReadOnly() {
     return identity.orElseThrow().user().readOnly();
   }
 
-  /** Guards a change. Only a POST has passed the check of its CSRF token. */
+  /** Fails for a read-only token, and unless it is a POST: only those have a CSRF check. */
   public void requireRightToChange() throws AdminException {
     if (!incoming.method().equals("POST") || isReadOnly()) {
       throw new AdminException(AdminException.Kind.NOT_ALLOWED, "this request may only read", "");
@@ -123,9 +123,9 @@ public final class Request implements AutoCloseable {
   }
 
   /**
-   * Rehearses within the console's limits.
+   * Runs a rehearsal within the console's limits.
    *
-   * @param progress receives percents
+   * @param progress receives the progress in percent
    */
   public Rehearsal.Findings rehearse(Rehearsal rehearsal, int pairs, IntConsumer progress)
       throws AdminException {
@@ -152,7 +152,7 @@ public final class Request implements AutoCloseable {
     }
   }
 
-  /** Waits for the next calls of an agent. A trace changes how these run, as a preview does. */
+  /** Traces the next calls of an agent. That affects them, so a read-only token is refused. */
   public AgentTrace trace(String resource, Optional<String> node, int calls) throws AdminException {
     if (isReadOnly()) {
       throw new AdminException(

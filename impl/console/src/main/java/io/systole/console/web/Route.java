@@ -15,15 +15,15 @@ import java.util.Optional;
  */
 public record Route(String method, String pattern, Kind kind, Handler handler) {
 
-  /** The guards and the limit that apply. */
+  /** Decides which guards and which concurrency limit apply to a route. */
   public enum Kind {
-    /** It needs no login, and has no access to the cluster. */
+    /** The route needs no login, and has no access to the cluster. */
     OPEN,
-    /** It computes an answer and waits for nothing. */
+    /** The route computes an answer and waits for nothing. */
     QUESTION,
-    /** It may wait for the cluster. */
+    /** The route may wait for the cluster. */
     ACTION,
-    /** It returns a stream, or limits its work itself, as {@link Request#rehearse} does. */
+    /** The route returns a stream, or limits its own work, as {@link Request#rehearse} does. */
     LONG
   }
 
@@ -46,7 +46,7 @@ public record Route(String method, String pattern, Kind kind, Handler handler) {
     return new Route(method, pattern, other, handler);
   }
 
-  /** The decoded values of the pattern's names, if the path matches. */
+  /** The decoded values of the pattern's named segments, if the path matches. */
   Optional<ImmutableMap<String, String>> match(String path) throws AdminException {
     List<String> wanted = Splitter.on('/').splitToList(pattern);
     List<String> given = Splitter.on('/').splitToList(path);

@@ -7,7 +7,7 @@ import java.util.concurrent.Semaphore;
 /**
  * The parts of a console that all requests share.
  *
- * @param ticker measures the time that a page spends
+ * @param ticker the clock that measures the time spent on a page
  */
 public record Site(
     Address address,

@@ -18,13 +18,13 @@ import java.util.TreeSet;
  */
 public record AgentLog(ImmutableList<Entry> entries) {
 
-  /** Instances of an anonymous clone have their clone's name: they may run on many nodes. */
+  /** Stands for all resources in the line of a power cut. */
   private static final String EVERY = "*";
 
   private static final int FIELDS = 4;
 
   /**
-   * One line.
+   * One line of the log.
    *
    * @param event {@code start}, {@code started}, {@code stop}, {@code promote}, {@code demote} or
    *     {@code power-off}
@@ -57,17 +57,17 @@ public record AgentLog(ImmutableList<Entry> entries) {
   }
 
   /**
-   * Whether anything that may run once ran on two nodes at any moment.
+   * Finds the times at which a resource that may run only once ran on two nodes.
    *
    * @param everywhere the resources that may run on many nodes
-   * @return a sentence for each time, empty if it never happened
+   * @return one sentence per occurrence
    */
   public ImmutableList<String> doubleRuns(ImmutableSet<String> everywhere) {
     TreeMap<String, TreeSet<String>> active = new TreeMap<>();
     List<String> faults = new ArrayList<>();
     for (Entry entry : inOrder()) {
       switch (entry.event()) {
-        // An agent that nobody watches may end its start after another has stopped the resource.
+        // An orphaned agent may finish its start after another agent has stopped the resource.
         case "start", "started" -> {
           TreeSet<String> nodes = active.computeIfAbsent(entry.resource(), r -> new TreeSet<>());
           if (nodes.add(entry.node())

@@ -24,12 +24,12 @@ public final class DemoCib {
 
   private static final Path FIELD_DUMMY = Path.of("/usr/lib/ocf/resource.d/heartbeat/Dummy");
 
-  /** The service starts a JVM on a machine that may run several clusters. */
+  /** Long, since the service starts a JVM on a machine that may run several clusters. */
   private static final String START_TIMEOUT = "60s";
 
   private DemoCib() {}
 
-  /** The configuration section. */
+  /** Builds the configuration section of the CIB. */
   public static Element configuration(LocalLayout layout) {
     Element.Builder resources = Element.builder("resources");
     Element.Builder constraints = Element.builder("constraints");

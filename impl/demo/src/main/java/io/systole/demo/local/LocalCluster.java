@@ -41,9 +41,7 @@ public final class LocalCluster implements AutoCloseable {
   private final Optional<Path> logsTo;
   private boolean closed;
 
-  /**
-   * @param logsTo where to copy the nodes' logs before the folder is removed, if anywhere
-   */
+  /** @param logsTo the folder that gets a copy of the nodes' logs at the end, if any */
   public LocalCluster(LocalLayout layout, Optional<Path> logsTo) {
     this.layout = layout;
     this.power = new PowerSwitch(layout.cluster());
@@ -59,7 +57,7 @@ public final class LocalCluster implements AutoCloseable {
     return launch(node, node.start().toString());
   }
 
-  /** Starts the supervisor of a node again, as an init system does that sees it end. */
+  /** Restarts the supervisor of a node, as an init system does when the supervisor ends. */
   public Process startSupervisor(LocalNode node) throws IOException {
     return launch(node, node.start().toString(), "again");
   }
@@ -73,9 +71,9 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Powers all nodes on and waits until the first one's daemons answer.
+   * Powers all nodes on, and waits until the daemons of the first node answer.
    *
-   * @throws AdminException if they don't within {@code patience}
+   * @throws AdminException if the daemons do not answer within {@code patience}
    */
   public void startAll(Duration patience) throws IOException, InterruptedException, AdminException {
     LocalNode first = layout.nodes().getFirst();
@@ -86,7 +84,7 @@ public final class LocalCluster implements AutoCloseable {
     awaitDaemons(first, process, patience);
   }
 
-  /** Makes {@code configuration} the cluster's. */
+  /** Replaces the cluster's configuration with {@code configuration}. */
   public void load(ClusterClient client, Element configuration) throws AdminException {
     client.change(
         Element.of("change")
@@ -102,7 +100,7 @@ public final class LocalCluster implements AutoCloseable {
         client.query("");
         return;
       } catch (AdminException e) {
-        // A launcher that ends early has failed; otherwise this is the pause between two looks.
+        // The wait is the pause between two tries. A launcher that ends meanwhile has failed.
         boolean ended = process.waitFor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
         if (ended || System.nanoTime() > deadline) {
           throw new AdminException(
@@ -141,7 +139,7 @@ public final class LocalCluster implements AutoCloseable {
   public ImmutableList<String> wrongWords() throws IOException {
     ImmutableList.Builder<String> found = ImmutableList.builder();
     for (LocalNode node : layout.nodes()) {
-      // A walk through the whole node would meet sockets that a stopping daemon removes.
+      // Only the logs are listed: a walk of the node's folder would meet vanishing sockets.
       Path logs = node.folder().resolve("log");
       try (Stream<Path> files = Files.isDirectory(logs) ? Files.list(logs) : Stream.empty()) {
         for (Path file : files.filter(LocalCluster::isRoleLog).toList()) {
@@ -156,7 +154,7 @@ public final class LocalCluster implements AutoCloseable {
     return file.toString().endsWith(".log") && !file.endsWith("console.log");
   }
 
-  /** Stops all nodes, in order as far as they obey, and removes the folder if it is ours. */
+  /** Shuts all nodes down, kills those that do not stop in time, and removes the folder. */
   @Override
   public synchronized void close() throws IOException {
     if (closed) {
@@ -185,7 +183,7 @@ public final class LocalCluster implements AutoCloseable {
     try (ClusterClient client = client(node)) {
       client.stopNode();
     } catch (AdminException e) {
-      // A node that does not answer is ended with the others when the time is over.
+      // A node that does not answer is killed when the time for the shutdown is over.
       System.getLogger(LocalCluster.class.getName())
           .log(System.Logger.Level.DEBUG, "{0} does not stop: {1}", node.name(), e.getMessage());
     }

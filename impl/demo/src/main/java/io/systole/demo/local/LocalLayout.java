@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Where a cluster on one machine keeps what it makes: one folder that holds all of it.
+ * The files and ports of a cluster on one machine. One folder holds all of its files.
  *
  * @param folder the work folder
- * @param cluster a name that no other such cluster on this machine has
+ * @param cluster the cluster's name, which is unique on this machine
  * @param nodes the nodes, by number
- * @param servicePort the port of the service on the loopback address, wherever it runs
+ * @param servicePort the service's port on the loopback address, the same on every node
  */
 public record LocalLayout(
     Path folder, String cluster, ImmutableList<LocalNode> nodes, int servicePort) {
@@ -36,8 +36,8 @@ public record LocalLayout(
   /**
    * A node of the cluster.
    *
-   * @param id from 1
-   * @param enginePort where its engine listens
+   * @param id the node's number, from 1
+   * @param enginePort the port on which the node's engine listens
    */
   public record LocalNode(int id, String name, Path folder, int enginePort) {
 
@@ -50,15 +50,15 @@ public record LocalLayout(
     }
 
     /**
-     * The program that its fence device runs to power it on; with the word {@code again} it starts
-     * the supervisor alone.
+     * The script that the node's fence device runs to power it on. With the argument {@code again}
+     * it starts only the supervisor.
      */
     public Path start() {
       return folder.resolve("start");
     }
   }
 
-  /** Where agents write when they start and stop something. */
+  /** The log in which agents record each start and stop of a resource. */
   public Path agentLog() {
     return folder.resolve("agents.log");
   }
@@ -77,7 +77,7 @@ public record LocalLayout(
   }
 
   /**
-   * The same with a choice of processes.
+   * Makes the folder of a cluster, with a choice of how the roles share processes.
    *
    * @param processPerRole false for the processes of an installed node, which start much sooner
    */
@@ -190,8 +190,8 @@ public record LocalLayout(
   }
 
   /**
-   * Ports that nobody listens at, all different. A port is bound long after this choice, and again
-   * after each failover. So it comes from below the range of which Linux gives ports to sockets.
+   * Finds distinct free ports. A port is bound long after this choice, and again after each
+   * failover. So the ports are below the ephemeral range of Linux.
    */
   private static List<Integer> freePorts(int count, SecureRandom random) throws IOException {
     List<Integer> ports =

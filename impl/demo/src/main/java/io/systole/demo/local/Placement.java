@@ -6,12 +6,12 @@ import io.systole.admin.status.ClusterStatus.Condition;
 import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.admin.status.ClusterStatus.Role;
 
-/** Whether everything runs exactly where it should: once, or on every node, groups together. */
+/** Checks that each resource runs where it should: once or on every node, groups together. */
 public final class Placement {
 
   private Placement() {}
 
-  /** Whether all nodes are online and coordinated, though nothing need run. */
+  /** Whether all nodes are online, with quorum and a DC. Resources need not run yet. */
   public static boolean formed(ClusterStatus status, int nodes) {
     return status.quorate()
         && status.dc().isPresent()
@@ -19,7 +19,7 @@ public final class Placement {
         && status.nodes().values().stream().allMatch(node -> node.condition() == Condition.ONLINE);
   }
 
-  /** A sentence for all that is not as it should be when every node is there. */
+  /** One sentence for each node that is not online, and for each misplaced resource. */
   public static ImmutableList<String> faults(ClusterStatus status) {
     ImmutableList.Builder<String> faults = ImmutableList.builder();
     status.nodes().values().stream()
@@ -29,7 +29,7 @@ public final class Placement {
     return faults.build();
   }
 
-  /** A sentence for each resource that does not run where it should on the nodes that are there. */
+  /** One sentence for each resource that does not run where it should on the online nodes. */
   public static ImmutableList<String> resourceFaults(ClusterStatus status) {
     ImmutableList.Builder<String> faults = ImmutableList.builder();
     if (status.resources().isEmpty()) {

@@ -8,17 +8,16 @@ import io.systole.agents.ProcessGroups;
 import java.io.IOException;
 
 /**
- * Cuts the power of a node of a cluster on one machine: kills every process that carries the node's
- * mark in its environment, daemons, agents and services alike, as fast as it can and without a
- * word. Each boot of a node has a mark of its own, so that a node which its peers have powered on
- * again meanwhile is left alone.
+ * Simulates a power cut for a node of a cluster on one machine. It kills, at once and without
+ * warning, every daemon, agent and service that has the node's mark in its environment. Each boot
+ * has its own mark, so a node that its peers have powered on again meanwhile is left alone.
  */
 public final class PowerSwitch {
 
-  /** The variable that all processes of a node carry. */
+  /** The environment variable with the boot mark, which all processes of a node have. */
   static final String MARK = "SYSTOLE_DEMO_BOOT";
 
-  /** Nodes may be powered on while others are killed, but not for ever. */
+  /** Limits the rounds of killing, since nodes may be powered on while others are killed. */
   private static final int MAX_ROUNDS = 100;
 
   private final ProcessGroups groups = new ProcessGroups();
@@ -34,16 +33,16 @@ public final class PowerSwitch {
   }
 
   /**
-   * Kills all processes of a node that are alive now, and what they still start.
+   * Kills all current processes of a node, and any that they start meanwhile.
    *
-   * @return how many there were
-   * @throws IOException if some can't be killed
+   * @return the number of killed processes
+   * @throws IOException if a process cannot be killed
    */
   public int off(String node) throws IOException {
     return groups.killMarked(MARK, boots(markOf(cluster, node)));
   }
 
-  /** Kills whatever is left of the whole cluster. */
+  /** Kills all remaining processes of the cluster. */
   public int offAll() throws IOException {
     int killed = 0;
     for (int round = 0; round < MAX_ROUNDS; round++) {

@@ -11,16 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
-/**
- * Keeps the latest status that it was given, and lets others wait for one. Safe to use from any
- * thread.
- */
+/** Keeps the latest status of a cluster, and lets callers wait for a status. Thread-safe. */
 public class StatusWatch {
 
-  /** Somebody who waits for a status. */
+  /** A caller's wait for a status. */
   private record Wait(Predicate<ClusterStatus> wanted, CompletableFuture<Long> seen) {
 
-    /** Whether this wait is over, since the status is as wanted or nobody waits any more. */
+    /** Completes the wait if the status matches. Returns whether it is complete or cancelled. */
     boolean isOver(ClusterStatus status) {
       if (!seen.isDone() && wanted.test(status)) {
         seen.complete(System.nanoTime());
@@ -32,7 +29,7 @@ public class StatusWatch {
   private final List<Wait> waits = new ArrayList<>();
   private Optional<ClusterStatus> latest = Optional.empty();
 
-  /** The cluster is now like this. */
+  /** Records the current status, and completes the waits that it satisfies. */
   public synchronized void update(ClusterStatus status) {
     latest = Optional.of(status);
     waits.removeIf(wait -> wait.isOver(status));
@@ -43,9 +40,9 @@ public class StatusWatch {
   }
 
   /**
-   * Waits in the background until the cluster is as {@code wanted}.
+   * Waits in the background until the status matches {@code wanted}.
    *
-   * @return when it was first seen so, as {@link System#nanoTime()}; cancel it to wait no longer
+   * @return the time of the first match, as {@link System#nanoTime()}; cancel it to end the wait
    */
   public synchronized CompletableFuture<Long> first(Predicate<ClusterStatus> wanted) {
     Wait wait = new Wait(wanted, new CompletableFuture<>());
@@ -56,10 +53,10 @@ public class StatusWatch {
   }
 
   /**
-   * Waits until the cluster is as {@code wanted}.
+   * Waits until the status matches {@code wanted}.
    *
-   * @return when it was first seen so, as {@link System#nanoTime()}; empty if {@code patience} ran
-   *     out
+   * @return the time of the first match, as {@link System#nanoTime()}; empty if {@code patience}
+   *     ran out
    */
   public Optional<Long> await(Predicate<ClusterStatus> wanted, Duration patience)
       throws InterruptedException {

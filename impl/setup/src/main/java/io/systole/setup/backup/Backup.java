@@ -24,8 +24,8 @@ import java.util.function.UnaryOperator;
 /**
  * Everything that a cluster needs besides its software and the data of its services.
  *
- * @param cib without its status
- * @param nodes the files of each node that could be reached; first those of the node that made it
+ * @param cib the CIB without its status
+ * @param nodes the files of each reachable node, beginning with the node that made the backup
  * @param store the keys and leases of applications
  */
 public record Backup(
@@ -38,7 +38,7 @@ public record Backup(
   /**
    * The source of a backup.
    *
-   * @param version of Systole
+   * @param version the version of Systole that made the backup
    */
   public record Origin(String cluster, Instant time, String version) {}
 
@@ -75,17 +75,17 @@ public record Backup(
         Optional.empty());
   }
 
-  /** The same with a snapshot of the store, or without one. */
+  /** A copy of this backup with the given snapshot of the store, or without a snapshot. */
   public Backup with(Optional<SavedStore> saved) {
     return new Backup(origin, cib, secrets, nodes, saved);
   }
 
-  /** The names of all nodes of the cluster, also of those whose files are missing. */
+  /** The names of all nodes of the cluster, even if the backup lacks a node's files. */
   public ImmutableList<String> members() throws AdminException {
     return nodes.getFirst().members();
   }
 
-  /** The node that a machine of this name is, by its whole or its short name. */
+  /** Finds the node that matches a host name, by the full name or else the short name. */
   public String member(String host) throws AdminException {
     List<UnaryOperator<String>> forms =
         List.of(name -> name, name -> name.replaceFirst("[.].*", ""));

@@ -38,7 +38,7 @@ import java.util.SequencedMap;
  */
 public final class BackupArchive {
 
-  /** Raise it when an older version would restore a newer archive wrongly. */
+  /** The format version. Raise it when an older Systole would restore a new archive wrongly. */
   static final int FORMAT = 2;
 
   /** An archive without a store has this format, which older versions read too. */
@@ -48,7 +48,7 @@ public final class BackupArchive {
 
   private static final String CIB = "cib.xml";
 
-  /** Absolute, without empty parts, white space at an end, or characters that end a line. */
+  /** An absolute path without empty parts, trailing white space or control characters. */
   private static final String PLAIN_PATH = "(/[^/\\\\\\p{Cc}]++)++(?<!\\s)";
 
   private static final int MAX_PATH_LENGTH = 1024;
@@ -61,7 +61,7 @@ public final class BackupArchive {
     this.entries = entries;
   }
 
-  /** Writes a backup. One that {@link #read} would refuse is not written. */
+  /** Writes a backup. Fails for a backup that {@link #read} would refuse. */
   public static void write(Backup backup, Path file, boolean replace) throws AdminException {
     checkTarget(file, replace);
     SequencedMap<String, byte[]> entries = entries(backup);
@@ -85,7 +85,7 @@ public final class BackupArchive {
     return new BackupArchive(file, contents.entries()).backup(contents.store());
   }
 
-  /** Checks a backup or a snapshot, and returns its store. */
+  /** Checks the file of a backup or of a store snapshot, and returns the saved store. */
   public static SavedStore storeIn(Path file) throws AdminException {
     if (!TarFile.isTar(file)) {
       return SavedStore.of(file);
@@ -97,7 +97,7 @@ public final class BackupArchive {
                 Kind.DATA, file + " is a backup without a store", "Nothing was changed."));
   }
 
-  /** Fails if a file is in the way. Only a plain file is ever replaced. */
+  /** Fails if the target exists, unless it is a plain file and may be replaced. */
   public static void checkTarget(Path file, boolean replace) throws AdminException {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
         && !(replace && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))) {
@@ -133,7 +133,7 @@ public final class BackupArchive {
     return archive.entries;
   }
 
-  /** A snapshot ends with a checksum of its own. */
+  /** The manifest's entry for the store. It has the checksum with which the snapshot ends. */
   private static Element listed(SavedStore store) {
     return Element.of("store", "entry", TarFile.STORE, "checksum", store.summary().sha256());
   }
@@ -302,7 +302,7 @@ public final class BackupArchive {
     return Path.of(text);
   }
 
-  /** Removes an entry, so that those that remain are the unlisted ones. */
+  /** Checks and removes an entry. Entries that remain in the end are not in the manifest. */
   private byte[] take(Element listed) throws AdminException {
     String name = listed.attribute("entry", "");
     byte[] content = entries.remove(name);

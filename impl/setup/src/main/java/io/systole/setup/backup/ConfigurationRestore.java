@@ -16,13 +16,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/** Gives a running cluster the secrets and the configuration of a backup. Its nodes stay. */
+/** Restores a backup's secrets and configuration into a running cluster, keeping its nodes. */
 public record ConfigurationRestore(Session session, Backup backup) {
 
   /**
    * The effect of a restore.
    *
-   * @param secrets those that this node lacks, or has with another value
+   * @param secrets the backup's secrets that this node lacks, or has with another value
    * @param foreignNodes nodes of the backup that the cluster lacks; they are left out
    */
   public record Outlook(
@@ -37,7 +37,7 @@ public record ConfigurationRestore(Session session, Backup backup) {
   }
 
   /**
-   * Changes nothing.
+   * Previews the restore, and changes nothing.
    *
    * @param force whether the backup may be of another cluster
    */
@@ -64,14 +64,14 @@ public record ConfigurationRestore(Session session, Backup backup) {
         planned.expectation());
   }
 
-  /** Any node may run an agent as soon as the CIB names a secret, so the CIB comes last. */
+  /** Restores the secrets first: any node may run an agent once the CIB names a secret. */
   public CibVersion apply(Outlook outlook) throws AdminException {
     if (!outlook.secrets().isEmpty()) {
       NodeConfiguration self = session.configuration();
       SecretCopies copies = new SecretCopies(session, self, session.cluster().query(""));
       copies.checkReach();
       copies.send(outlook.secrets());
-      // This node comes last, because a repeated restore finds the changed secrets here.
+      // This node comes last, because a repeated restore sends only secrets that differ here.
       try {
         for (SecretCopies.Secret secret : outlook.secrets()) {
           Secrets.of(self).set(secret.resource(), secret.parameter(), secret.value());

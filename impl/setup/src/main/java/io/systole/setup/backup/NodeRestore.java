@@ -18,17 +18,17 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Makes a cluster of machines on which none runs. It starts without resources and fence devices, so
- * a slow node is not fenced. {@link ConfigurationRestore} follows.
+ * Restores a backup's nodes on machines where no cluster runs. The cluster starts without resources
+ * and fence devices, so a slow node is not fenced. {@link ConfigurationRestore} follows.
  */
 public record NodeRestore(Session session, Backup backup, NodeMachine.Finder machines) {
 
   /**
-   * The permissions of a restore.
+   * The options of a restore.
    *
    * @param force whether a stored CIB, and the files of another cluster, are set aside
    * @param skipOffline whether nodes that cannot be reached are left out
-   * @param limit of the wait for the nodes
+   * @param limit the longest wait for the nodes
    */
   public record Request(boolean force, boolean skipOffline, Duration limit) {}
 
@@ -37,12 +37,12 @@ public record NodeRestore(Session session, Backup backup, NodeMachine.Finder mac
     try {
       return new NodeProcess(session.configuration()).isRunning();
     } catch (AdminException noNode) {
-      // The check of each machine refuses a node that runs although its files are wrong.
+      // If Systole runs here despite wrong files, the later check of each machine refuses it.
       return false;
     }
   }
 
-  /** Checks all machines, and changes nothing. */
+  /** Checks all machines and returns the steps of the restore. Changes nothing. */
   public Procedure plan(Request request) throws AdminException {
     List<NodeInstallation> nodes = new ArrayList<>();
     ImmutableList.Builder<String> warnings = ImmutableList.builder();

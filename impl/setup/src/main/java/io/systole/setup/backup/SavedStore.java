@@ -18,10 +18,10 @@ import java.nio.file.Path;
 import java.util.Base64;
 
 /**
- * A snapshot of the store that has passed its check. It is read again at each use, since it may be
+ * A verified snapshot of the store for applications. It is read again at each use, since it may be
  * larger than the memory of a command.
  *
- * @param name for messages
+ * @param name the snapshot's name in messages
  */
 public record SavedStore(String name, Source source, SnapshotFile.Summary summary) {
   /** Opens the bytes of a snapshot. */
@@ -45,9 +45,9 @@ public record SavedStore(String name, Source source, SnapshotFile.Summary summar
   }
 
   /**
-   * Writes a snapshot in one step, with mode 0600.
+   * Takes a snapshot and writes it atomically, with mode 0600.
    *
-   * @param local whether to take this node's copy, which may be old
+   * @param local whether to take this node's copy of the store, which may be out of date
    */
   public static SavedStore save(Session session, Path file, boolean local) throws AdminException {
     Path target = file.toAbsolutePath();
@@ -69,17 +69,17 @@ public record SavedStore(String name, Source source, SnapshotFile.Summary summar
     return of(file);
   }
 
-  /** Whether a file begins as a snapshot of Systole or of etcd does. */
+  /** Whether a file begins like a snapshot of Systole or of etcd. */
   public static boolean isSnapshot(Path file) {
     try (InputStream in = InputFiles.open(file.toAbsolutePath().toString())) {
       return SnapshotFile.isRecognised(in);
     } catch (IOException e) {
-      // The reader of the other kind of file reports the fault.
+      // The caller then reads the file as a backup, which reports the error.
       return false;
     }
   }
 
-  /** Such as {@code 184 keys of the store (1.2 MiB) at revision 4711}. */
+  /** A summary, such as {@code 184 keys of the store (1.2 MiB) at revision 4711}. */
   public String text() {
     return summary.keys()
         + (summary.keys() == 1 ? " key" : " keys")
@@ -89,9 +89,7 @@ public record SavedStore(String name, Source source, SnapshotFile.Summary summar
         + summary.revision();
   }
 
-  /**
-   * Replaces the contents of the store on all replicas, and returns the revision after its jump.
-   */
+  /** Replaces the store's contents on all replicas, and returns the new, raised revision. */
   public long restore(Session session) throws AdminException {
     ClusterClient client = new StoreAdministration(session).client();
     SnapshotFile.Parts<AdminException> send =

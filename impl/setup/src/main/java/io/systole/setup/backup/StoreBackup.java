@@ -10,23 +10,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 
-/**
- * The snapshot of the store that a backup takes. It lies beside the backup until that is written.
- */
+/** A snapshot of the store, in a temporary file beside the backup until the backup is written. */
 public final class StoreBackup implements AutoCloseable {
   private final Session session;
   private final Path file;
 
-  /** Takes no snapshot yet. */
+  /** Only chooses the name of the temporary file. No snapshot is taken yet. */
   public StoreBackup(Session session, Path backup) {
     this.session = session;
     this.file = backup.resolveSibling("." + backup.getFileName() + "." + UUID.randomUUID());
   }
 
-  /**
-   * Takes a snapshot. A store that does not serve is no reason to save nothing else, so it gives a
-   * warning.
-   */
+  /** Takes a snapshot. An unavailable store gives only a warning, so the rest is still saved. */
   public Optional<SavedStore> take() throws AdminException {
     Optional<SavedStore> saved = take(false, "the backup takes this node's copy, which may be old");
     return saved.isPresent() ? saved : take(true, "the backup lacks the store");

@@ -27,8 +27,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
- * A compressed tar file of plain files. It is never unpacked to a disk. All but the snapshot of the
- * store is read into memory.
+ * A compressed tar file of plain files. It is never unpacked to a disk. Every entry except the
+ * snapshot of the store is read into memory.
  */
 final class TarFile {
 
@@ -36,7 +36,7 @@ final class TarFile {
 
   static final String STORE = "store.snapshot";
 
-  /** Of the archive after decompression, with its headers and without the store. */
+  /** The largest size of the decompressed archive, with its headers and without the store. */
   static final int MAX_BYTES = 64 << 20;
 
   private static final long MAX_STORE_BYTES = 3L << 30;
@@ -48,7 +48,7 @@ final class TarFile {
   /** The checked snapshot of the store, and all other entries by their names. */
   record Contents(SequencedMap<String, byte[]> entries, Optional<SavedStore> store) {}
 
-  /** Writes the file in one step, with mode 0600. */
+  /** Writes the file atomically, with mode 0600. */
   static void write(
       Path file, SequencedMap<String, byte[]> entries, Optional<SavedStore> store, Instant time)
       throws IOException {
@@ -82,7 +82,7 @@ final class TarFile {
     }
   }
 
-  /** Whether a file begins as a compressed tar file does. */
+  /** Whether a file begins like a compressed tar file. */
   static boolean isTar(Path file) {
     if (!Files.isRegularFile(file)) {
       return false;
@@ -91,7 +91,7 @@ final class TarFile {
       byte[] head = in.readNBytes(TarConstants.DEFAULT_RCDSIZE);
       return TarArchiveInputStream.matches(head, head.length);
     } catch (IOException e) {
-      // The reader of the other kind of file reports the fault.
+      // The caller then reads the file as a snapshot, which reports the error.
       return false;
     }
   }
@@ -118,7 +118,7 @@ final class TarFile {
           throw BackupArchive.invalid(file, "it has " + entry.getName() + " twice");
         }
       }
-      // The checksum of the compressed stream is at its end.
+      // Read to the end, so that the checksum of the compressed stream is verified.
       long _ = ByteStreams.exhaust(plain);
       if (plain.left == 0) {
         throw tooLarge(file);
@@ -162,7 +162,7 @@ final class TarFile {
             Locale.ROOT, "it has more than %d MiB or %d files", MAX_BYTES >> 20, MAX_ENTRIES));
   }
 
-  /** Ends early at a limit, which the reader raises by the size of the store. */
+  /** A stream that ends at a byte limit. The reader raises the limit by the store's size. */
   private static final class Limited extends InputStream {
     private final InputStream in;
     private long left = MAX_BYTES;

@@ -21,13 +21,13 @@ import java.util.Optional;
 
 /**
  * The nodes and votes of a {@code corosync.conf}. A change of the nodes touches only keys that
- * Corosync takes at a reload.
+ * Corosync accepts at a reload.
  *
  * <p>Source: votequorum(5), corosync.conf(5), corosync-qdevice(8).
  */
 record CorosyncNodes(CorosyncText text) {
 
-  /** The limit of the transport knet. */
+  /** The highest node id that Corosync's transport knet allows. */
   private static final int MAX_NODE_ID = 65_535;
 
   private static final String VERSION = "totem.config_version";
@@ -49,7 +49,7 @@ record CorosyncNodes(CorosyncText text) {
   }
 
   /**
-   * The same with one more node; unchanged if it has that node.
+   * A copy with one more node; unchanged if the node is listed already.
    *
    * @param highestId the highest id that the CIB has for another node
    */
@@ -80,7 +80,7 @@ record CorosyncNodes(CorosyncText text) {
     return new CorosyncNodes(text.withNode(place, id)).withQuorum(1);
   }
 
-  /** The same without a node; unchanged if it lacks that node. */
+  /** A copy without the named node; unchanged if the node is not listed. */
   CorosyncNodes without(String name) throws AdminException {
     Optional<CorosyncConf.Node> node = node(name);
     if (node.isEmpty()) {
@@ -106,7 +106,7 @@ record CorosyncNodes(CorosyncText text) {
         .orElse(0);
   }
 
-  /** The votes that give quorum whichever nodes have them. */
+  /** The number of votes that gives quorum, whichever nodes have them. */
   int quorum() throws AdminException {
     return Math.toIntExact(voting().quorum());
   }
@@ -123,7 +123,7 @@ record CorosyncNodes(CorosyncText text) {
     return text.value("quorum.device.model").isPresent();
   }
 
-  /** The weaknesses of this way to count votes. */
+  /** Warnings about the weaknesses of this quorum configuration. */
   ImmutableList<String> warnings() throws AdminException {
     int nodes = text.nodes().size();
     if (splitsEvenly() && nodes % 2 == 1) {
@@ -141,7 +141,7 @@ record CorosyncNodes(CorosyncText text) {
         : ImmutableList.of();
   }
 
-  /** The values that differ in another file, as lines that begin with - and +. */
+  /** The values that differ in the other file, as diff lines that begin with - and +. */
   ImmutableList<String> difference(CorosyncNodes other) {
     Map<String, String> before = text.conf().values();
     Map<String, String> after = other.text.conf().values();
@@ -199,7 +199,7 @@ record CorosyncNodes(CorosyncText text) {
     }
   }
 
-  /** Adapts the keys that depend on the number of nodes, after a change by so many votes. */
+  /** Adapts the keys that depend on the number of nodes, after a change by {@code votes}. */
   private CorosyncNodes withQuorum(int votes) throws AdminException {
     CorosyncText next = text;
     int count = text.nodes().size();
@@ -211,7 +211,7 @@ record CorosyncNodes(CorosyncText text) {
     next = next.withValue("quorum", "two_node", twoNode);
     int deviceChange = 0;
     if (splitsEvenly()) {
-      // Without the key the device has one vote less than there are nodes.
+      // Without this key, the quorum device would have one vote less than there are nodes.
       next = next.withValue("quorum.device", "votes", Optional.of("1"));
     } else if (text.value("quorum.device.net.algorithm").equals(Optional.of("lms"))) {
       next = next.withValue("quorum.device", "votes", Optional.empty());

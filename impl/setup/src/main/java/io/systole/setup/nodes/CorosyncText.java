@@ -16,7 +16,7 @@ import java.util.Optional;
 /** Edits the lines of a {@code corosync.conf}. Comments and all other lines keep their bytes. */
 final class CorosyncText {
 
-  /** Begins the comment that records the highest id that a node of the cluster has had. */
+  /** The prefix of the comment line that records the highest node id ever used. */
   private static final String HIGHEST_ID = "# Highest nodeid so far, for 'systole node add': ";
 
   private static final String DEFAULT_INDENT = "  ";
@@ -74,7 +74,7 @@ final class CorosyncText {
     return highest;
   }
 
-  /** Appends a node, which has the indent and the link numbers of the last one. */
+  /** Appends a node, with the indentation and the link numbers of the last node. */
   CorosyncText withNode(Setup.Place place, long id) throws AdminException {
     Span last = last("nodelist.node");
     String outer = indent(lines.get(last.open()));
@@ -146,7 +146,7 @@ final class CorosyncText {
                 "Correct the file. 'systole cluster check' lists its faults."));
   }
 
-  /** All sections, in the order of their ends. */
+  /** All sections, sorted by the lines of their closing braces. */
   private List<Span> spans() {
     List<Span> spans = new ArrayList<>();
     Deque<Span> open = new ArrayDeque<>();
@@ -163,7 +163,7 @@ final class CorosyncText {
     return spans;
   }
 
-  /** The lines that give a key of this section, and not of one inside it. */
+  /** The numbers of the lines that set a key in this section, but not in a nested section. */
   private List<Integer> places(Span span, String key) {
     List<Span> inner =
         spans().stream().filter(s -> s.open() > span.open() && s.close() < span.close()).toList();

@@ -31,7 +31,7 @@ final class LeaveWatch {
   private static final Duration LONGEST = Duration.ofMinutes(25);
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(3);
 
-  /** An ordinary stop prints nothing. */
+  /** Progress is printed only after this time, so an ordinary stop prints nothing. */
   private static final Duration SILENT = Duration.ofSeconds(10);
 
   private final NodeConfiguration configuration;
@@ -50,7 +50,7 @@ final class LeaveWatch {
   /**
    * Returns when the supervisor has ended.
    *
-   * @throws AdminException if only an administrator can let the node leave. It goes on trying
+   * @throws AdminException if the node cannot leave without an administrator. The node keeps trying
    */
   void await(long supervisor) throws AdminException {
     long begun = System.nanoTime();
@@ -63,7 +63,7 @@ final class LeaveWatch {
             "See the logs in " + configuration.log() + ".");
       }
       List<Obstacle> obstacles = look(waited.compareTo(SILENT) > 0);
-      // One look may fall between a failure and the fail count that leads to its recovery.
+      // An obstacle must be seen twice: a failure precedes the fail count that starts its recovery.
       if (!obstacles.isEmpty() && obstacles.equals(seen)) {
         throw blocked(obstacles);
       }

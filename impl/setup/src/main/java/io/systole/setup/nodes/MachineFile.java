@@ -6,23 +6,23 @@ import java.nio.file.Path;
 /**
  * A file of a node, with its content.
  *
- * @param path absolute
+ * @param path the absolute path on the node
  * @param base64 the content. It is kept as text, so that two files compare by value
  */
 public record MachineFile(Path path, Access access, String base64) {
 
   /**
-   * The rights of a file.
+   * The permissions and the owner of a file.
    *
-   * @param mode three octal digits
+   * @param mode the permissions as three octal digits
    */
   public record Access(String mode, String owner, String group) {
-    /** Everybody reads it, and root writes it. */
+    /** Readable by everybody, and writable by root. */
     public static final Access PUBLIC = new Access("644", "root", "root");
 
     private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,31}";
 
-    /** Whether the values are safe as words of a command, and give no special rights. */
+    /** Whether the values are safe in a shell command, and the mode has no special bits. */
     public boolean isPlain() {
       return mode.matches("[0-7]{3}") && owner.matches(NAME) && group.matches(NAME);
     }

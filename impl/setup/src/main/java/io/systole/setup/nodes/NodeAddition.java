@@ -31,11 +31,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Adds a node to a running cluster on Corosync, or sets up a member whose machine was installed
- * anew.
+ * Adds a node to a running cluster on Corosync, or sets up a member whose machine was reinstalled.
  *
- * <p>The CIB must not list the node before it has joined, or the cluster would fence it as unseen.
- * So standby cannot keep resources off it. A ban does that, and marks the work as unfinished.
+ * <p>The CIB must not list the node before it has joined, or the cluster would fence it as never
+ * seen. So standby cannot keep resources off the node. A ban does that, and marks the addition as
+ * unfinished.
  */
 public final class NodeAddition {
 
@@ -54,9 +54,9 @@ public final class NodeAddition {
   /**
    * The node to add.
    *
-   * @param standby whether the node begins in standby in any case
-   * @param force whether the files of another cluster on its machine are replaced
-   * @param limit of the wait for the node
+   * @param standby whether the node begins in standby, even if no service would move to it
+   * @param force whether the files of another cluster on the node's machine are replaced
+   * @param limit the longest wait for the node
    */
   public record Request(Setup.Place place, boolean standby, boolean force, Duration limit) {}
 
@@ -67,7 +67,7 @@ public final class NodeAddition {
     this.name = request.place().node().value();
   }
 
-  /** Checks the cluster and the machine, and changes nothing. No steps: the node is a member. */
+  /** Checks the cluster and the machine. Returns no steps if the node is already a member. */
   public Procedure plan() throws AdminException {
     RunningCorosync corosync = RunningCorosync.of(session, machines, EMBEDDED_STEPS);
     Element cib = session.clusterCib();
@@ -132,14 +132,14 @@ public final class NodeAddition {
     }
   }
 
-  /** All present nodes must receive the new list, or they would reject the new node. */
+  /** The machines that must receive the new list of nodes, or they would reject the new node. */
   private List<NodeMachine> others(RunningCorosync corosync, ClusterState cluster)
       throws AdminException {
     List<NodeMachine> others = new ArrayList<>(List.of(corosync.local()));
     for (String other : corosync.membership().names()) {
       if (!other.equals(name) && !other.equals(corosync.local().name())) {
         if (corosync.membership().node(name).isPresent() && !isOnline(cluster, other)) {
-          // Several machines may have been installed anew, and the list does not change.
+          // Skip an offline node: it may have been reinstalled too, and the list does not change.
           continue;
         }
         NodeMachine machine = machines.of(other);
@@ -150,7 +150,7 @@ public final class NodeAddition {
     return others;
   }
 
-  /** The new list counts at the reload, and the new node votes only later. */
+  /** Fails if quorum would be lost: the new list counts at the reload, before the node votes. */
   private void checkQuorum(RunningCorosync corosync, CorosyncNodes wanted, boolean joined)
       throws AdminException {
     int present = corosync.votes().present();
@@ -167,7 +167,7 @@ public final class NodeAddition {
     }
   }
 
-  /** A {@code systole.xml} that was written for the node stays. */
+  /** The files to install on the node. It keeps a {@code systole.xml} that was written for it. */
   private NodeInstallation installation(RunningCorosync corosync, CorosyncNodes wanted)
       throws AdminException {
     NodeMachine machine = machines.of(name);
@@ -249,7 +249,7 @@ public final class NodeAddition {
                 .build());
   }
 
-  /** Takes the ban away. The node goes into standby if a running service would move to it. */
+  /** Removes the ban. The node goes into standby if a running service would move to it. */
   private void release() throws AdminException {
     Drain drain = new Drain(session, name, request.limit());
     ClusterState joined = drain.await(node -> node.online() && !node.pending());

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /**
  * The files that make a machine a node: its settings, keys, accounts and certificates.
  *
- * @param configuration the path of its {@code systole.xml}, which is among the files
+ * @param configuration the path of the node's {@code systole.xml}, which is among the files
  * @param sbd whether the daemon sbd starts with the cluster
  */
 public record NodeFiles(
@@ -41,7 +41,7 @@ public record NodeFiles(
   /**
    * Reads a node's files from its machine.
    *
-   * @param cluster names the cluster of a node that has no {@code systole.xml}
+   * @param cluster the cluster's name, which is assumed if the node has no {@code systole.xml}
    */
   public static NodeFiles read(NodeMachine machine, Path configuration, String cluster)
       throws AdminException {
@@ -73,7 +73,7 @@ public record NodeFiles(
     return first.plus(machine.read(first.places()));
   }
 
-  /** Fails if a file is at a place that no node has, or if the settings can't be understood. */
+  /** Fails if a file has a path that no node uses, or if the settings are invalid. */
   public void check(String cluster) throws AdminException {
     if (!settings().isOf(cluster, node)) {
       throw new AdminException(Kind.DATA, configuration + " of " + node + " is another node's", "");
@@ -93,8 +93,8 @@ public record NodeFiles(
   }
 
   /**
-   * The files from which another node of the same cluster starts. They lack the certificates and
-   * private keys of this one.
+   * Derives the files for another node of the same cluster. They lack this node's certificates and
+   * private keys.
    */
   public NodeFiles forNode(String other) throws AdminException {
     NodeSettings settings = settings();
@@ -112,7 +112,7 @@ public record NodeFiles(
     return new NodeFiles(other, configuration, derived.build(), sbd);
   }
 
-  /** The names of all nodes of the engine. */
+  /** The names of all nodes in the engine's configuration. */
   public ImmutableList<String> members() throws AdminException {
     Optional<CorosyncNodes> membership = membership();
     if (membership.isPresent()) {
@@ -124,7 +124,7 @@ public record NodeFiles(
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The same with more files, which replace those at the same paths. */
+  /** A copy with more files, which replace any files at the same paths. */
   NodeFiles plus(List<MachineFile> more) {
     List<MachineFile> all = new ArrayList<>(files);
     for (MachineFile file : more) {
@@ -138,7 +138,7 @@ public record NodeFiles(
     return NodeSettings.of(needed(configuration));
   }
 
-  /** Empty if the node's engine is not Corosync. */
+  /** The nodes in {@code corosync.conf}; empty if the engine is not Corosync. */
   Optional<CorosyncNodes> membership() throws AdminException {
     Optional<Path> conf = settings().corosyncConf();
     return conf.isEmpty()
@@ -150,7 +150,7 @@ public record NodeFiles(
     return needed(settings().corosyncConf().orElseThrow());
   }
 
-  /** The units of systemd that run beside Systole's, in the order of their start. */
+  /** The systemd units that Systole needs beside its own, in the order of their start. */
   ImmutableList<String> units() throws AdminException {
     Optional<CorosyncNodes> membership = membership();
     ImmutableList.Builder<String> units = ImmutableList.builder();
@@ -171,7 +171,7 @@ public record NodeFiles(
     return credentials.stream().filter(NodeFiles::belongsToCluster).toList();
   }
 
-  /** Whether no other program has files at this place. */
+  /** Whether a path belongs to the cluster alone, so that no other program uses it. */
   static boolean belongsToCluster(Path path) {
     return OF_SBD.contains(path)
         || CLUSTER_FOLDERS.stream()
@@ -192,7 +192,7 @@ public record NodeFiles(
         .orElseThrow(() -> new AdminException(Kind.DATA, node + " has no file " + path, ""));
   }
 
-  /** The places of all files but {@code systole.xml} and {@code corosync.conf}. */
+  /** The paths of all files except {@code systole.xml} and {@code corosync.conf}. */
   private List<Path> places() throws AdminException {
     List<Path> places = new ArrayList<>(settings().sharedFiles());
     places.addAll(settings().ownFiles());
@@ -235,7 +235,7 @@ public record NodeFiles(
         .toList();
   }
 
-  /** The option -n of sbd names the node's slot on the disks. */
+  /** Renames the node in the option -n of sbd, which names the node's slot on the disks. */
   private MachineFile renamedInSbd(MachineFile file, String other) {
     String text = new String(file.content(), StandardCharsets.ISO_8859_1);
     String option = "(?m)^(SBD_OPTS=.*-n\\s*)" + Pattern.quote(node) + "(?![\\w.-])";

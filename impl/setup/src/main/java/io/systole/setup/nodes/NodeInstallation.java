@@ -18,12 +18,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Makes a machine that has the package a node, and ends its time as one. */
+/** Sets up a machine that has the Systole package as a node, and retires the node again. */
 public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
 
   /**
-   * A CIB of another cluster or time could overrule that of the running nodes, so a node begins
-   * without any. The old state is kept in one folder.
+   * A script that moves the old state into one folder. A node must begin without a CIB, since one
+   * from another cluster or an earlier time could overrule that of the running nodes.
    */
   private static final String SET_STATE_ASIDE =
       """
@@ -56,7 +56,7 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
         "ls " + machine.word(state.resolve("cib")) + " | grep -vx " + CibTemplate.FILE);
   }
 
-  /** Whether the machine's Corosync knows it as this node of this cluster already. */
+  /** Whether the machine's {@code corosync.conf} already lists this node in this cluster. */
   boolean isMember() throws AdminException {
     Optional<CorosyncNodes> own = ownMembership();
     return own.isPresent()
@@ -139,10 +139,10 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
   }
 
   /**
-   * The step that writes the files and secrets. It stops Corosync, which may run with the example
-   * of its package.
+   * The step that writes the files and secrets. It stops Corosync, which may be running with the
+   * example configuration of its package.
    *
-   * @param keepsState whether the machine's CIB is that of this cluster
+   * @param keepsState whether the machine's CIB belongs to this cluster, and is kept
    */
   public Procedure.Step install(List<SecretCopies.Secret> secrets, boolean keepsState)
       throws AdminException {
@@ -175,7 +175,7 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
         });
   }
 
-  /** Enables all units, and starts those below Systole. */
+  /** Enables all units, and starts the engine's units, but not Systole. */
   public void startEngine() throws AdminException {
     List<String> enabled = new ArrayList<>(wanted.units());
     enabled.addAll(wanted.sbd() ? List.of("sbd.service") : List.of());
@@ -193,7 +193,7 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
     }
   }
 
-  /** Stops the node in order, and for later boots. */
+  /** Shuts the node down cleanly, and disables its units for later boots. */
   void stop() throws AdminException {
     systemctl("disable --now", List.of("systole.service"));
     systemctl("disable --now", wanted.units().reverse());
@@ -206,7 +206,7 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
     gone.add(Secrets.folderIn(wanted.settings().state()));
     String _ = machine.must("rm -rf -- " + words(gone));
     setStateAside();
-    // Last, because a repeated command finds the other files by it.
+    // Deleted last, because a repeated command needs corosync.conf to find the other files.
     String _ = machine.must("rm -f -- " + machine.word(wanted.corosyncConf().path()));
   }
 
@@ -240,7 +240,7 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
     }
   }
 
-  /** Empty if the machine has no {@code corosync.conf}, or the example of the package. */
+  /** The machine's own {@code corosync.conf}; empty if missing or the package's example. */
   private Optional<CorosyncNodes> ownMembership() throws AdminException {
     Optional<Path> path = wanted.settings().corosyncConf();
     Optional<MachineFile> file = path.isEmpty() ? Optional.empty() : machine.read(path.get());
@@ -268,7 +268,7 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
     }
   }
 
-  /** An address that the machine lacks would keep its daemons from starting. */
+  /** Fails if the machine lacks one of the node's addresses: its daemons could not start. */
   private void checkAddresses() throws AdminException {
     List<String> addresses = new ArrayList<>(wanted.addressesOf(wanted.node()));
     addresses.addAll(wanted.settings().addresses());

@@ -17,16 +17,16 @@ import java.util.stream.Collectors;
 
 /**
  * The files and units of one node's machine. It is reached by scripts, because it may run another
- * version of Systole or none. No content becomes an argument of a process.
+ * version of Systole or none. File contents are never passed as arguments of a process.
  *
- * @param root the folder that the machine's absolute paths begin in; empty for {@code /}
+ * @param root the prefix for the machine's absolute paths; empty for {@code /}
  */
 public record NodeMachine(String name, Shell shell, String root) {
 
-  /** Keys, certificates and settings are small. */
+  /** The largest file that is read. Keys, certificates and settings are small. */
   public static final int MAX_FILE_BYTES = 4 << 20;
 
-  /** Prints one line per file: mode, owner, group, a mark with the content, and the path. */
+  /** A script that prints one line per file: mode, owner, group, = and Base64 content, path. */
   private static final String READ =
       String.format(
           Locale.ROOT,
@@ -45,7 +45,7 @@ public record NodeMachine(String name, Shell shell, String root) {
           """,
           MAX_FILE_BYTES);
 
-  /** Takes those lines. A line that was cut off lacks its end, so it is not written. */
+  /** A script that writes files from lines as READ prints them. It skips a truncated line. */
   private static final String WRITE =
       """
       while read -r mode owner group content place; do
@@ -64,12 +64,12 @@ public record NodeMachine(String name, Shell shell, String root) {
     NodeMachine of(String node) throws AdminException;
   }
 
-  /** Reaches the node {@code self} directly, and all others by ssh. */
+  /** Finds machines: the node {@code self} is reached directly, and all others by ssh. */
   public static Finder from(String self) {
     return node -> new NodeMachine(node, NodeShell.of(node, self, NodeShell.LONG), "");
   }
 
-  /** Fails unless the machine runs a script. */
+  /** Fails unless a script can be run on the machine. */
   public void reach() throws AdminException {
     Shell.Result result = shell.run("true", ByteSource.empty());
     if (result.status() != 0) {
@@ -80,7 +80,7 @@ public record NodeMachine(String name, Shell shell, String root) {
     }
   }
 
-  /** The files at these places, and those below the places that are folders. */
+  /** Reads the files at these paths. For a folder, it reads all files below the folder. */
   public ImmutableList<MachineFile> read(Collection<Path> places) throws AdminException {
     String input = places.stream().distinct().map(p -> p + "\n").collect(Collectors.joining());
     ImmutableList.Builder<MachineFile> files = ImmutableList.builder();
@@ -107,7 +107,7 @@ public record NodeMachine(String name, Shell shell, String root) {
     return read(List.of(file)).stream().filter(found -> found.path().equals(file)).findFirst();
   }
 
-  /** Replaces each file in one step, and returns when all are on the disk. */
+  /** Replaces each file atomically, and returns when all files are on the disk. */
   public void write(Collection<MachineFile> files) throws AdminException {
     StringBuilder input = new StringBuilder();
     for (MachineFile file : files) {
@@ -128,7 +128,7 @@ public record NodeMachine(String name, Shell shell, String root) {
     return must("if { " + script + "\n} >/dev/null 2>&1; then echo yes; fi").strip().equals("yes");
   }
 
-  /** A path of the machine as one word of a script. */
+  /** A path of the machine, quoted as one argument for a script. */
   String word(Path path) {
     return Shell.quoted(root + path);
   }

@@ -34,7 +34,7 @@ public record NodePackage(Path file, String digest) {
     }
   }
 
-  /** Any other package would cost a restart of every node, and update nothing. */
+  /** Fails for a package other than Systole: it would restart every node and update nothing. */
   private void checkName() throws AdminException {
     String path = Shell.quoted(file.toAbsolutePath().toString());
     Shell.Result answer =
@@ -55,7 +55,7 @@ public record NodePackage(Path file, String digest) {
     }
   }
 
-  /** Copies it, and fails unless the node could install it. */
+  /** Copies the package to a node, and fails unless the node could install it. */
   public void send(Steps steps, Shell node) throws AdminException {
     steps.run(node, "mkdir -p " + FOLDER);
     String _ =
@@ -66,7 +66,7 @@ public record NodePackage(Path file, String digest) {
             MoreFiles.asByteSource(file));
   }
 
-  /** Stops Systole, installs, and starts whichever version is there then. */
+  /** Stops Systole, installs the package, and starts Systole even if the installation failed. */
   public void install(Steps steps, Shell node) throws AdminException {
     steps.run(
         node,

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A node's supervisor as a process of this machine, as this command line starts and stops it. */
+/** Starts and stops the supervisor of a node on this machine, for the command line. */
 public final class NodeProcess {
 
   private static final Duration START = Duration.ofSeconds(30);
@@ -74,7 +74,7 @@ public final class NodeProcess {
     }
   }
 
-  /** Stops the node in order and waits until its supervisor has ended. */
+  /** Shuts the node down cleanly, and waits until its supervisor has ended. */
   public void stop(Consumer<String> progress) throws AdminException {
     boolean unit = hasUnit("is-active");
     long supervisor;
@@ -88,12 +88,12 @@ public final class NodeProcess {
     }
     new LeaveWatch(configuration, progress).await(supervisor);
     if (unit) {
-      // Returns when systemd has seen the end, too.
+      // This call returns when systemd has noticed the end, too.
       String _ = NodeShell.local(NodeShell.LONG).must("systemctl stop systole");
     }
   }
 
-  /** Whether the unit is this node's, and systemd answers a question about it with yes. */
+  /** Whether the systemd unit belongs to this node, and the given systemctl query succeeds. */
   private boolean hasUnit(String question) throws AdminException {
     return configuration.file().equals(DefaultConfiguration.FILE)
         && Files.isDirectory(Path.of("/run/systemd/system"))
@@ -104,7 +104,7 @@ public final class NodeProcess {
     long deadline = System.nanoTime() + START.toNanos();
     try {
       while (!isRunning()) {
-        // The launcher may end early; otherwise this is the pause between two looks.
+        // The wait is the pause between two tries. It also notices a launcher that ends early.
         if (process.waitFor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS)) {
           throw new AdminException(
               Kind.ERROR,

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /**
  * The parts of a CIB that name a node.
  *
- * @param deleted those that mean nothing without the node
- * @param kept a sentence for each other one. To change it could restart a resource
+ * @param deleted the elements that mean nothing without the node
+ * @param kept a sentence per reference that stays, since a change could restart a resource
  */
 public record NodeReferences(ImmutableList<Entry> deleted, ImmutableList<String> kept) {
 
@@ -57,7 +57,7 @@ public record NodeReferences(ImmutableList<Entry> deleted, ImmutableList<String>
     return new NodeReferences(deleted, kept.build());
   }
 
-  /** The elements of the status that a node has beside its state. */
+  /** The node's elements in the status besides its state: durations and an empty claim holder. */
   public static Stream<Element> records(Element cib, String node) {
     return cib.child("status").stream()
         .flatMap(status ->

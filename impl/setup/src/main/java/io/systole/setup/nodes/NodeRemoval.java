@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Removes a node from a running cluster on Corosync. The CIB loses it last. */
+/** Removes a node from a running cluster on Corosync, and as the last step from the CIB. */
 public final class NodeRemoval {
 
   private static final String EMBEDDED_STEPS =
@@ -39,7 +39,7 @@ public final class NodeRemoval {
    * The node to remove.
    *
    * @param skipOffline whether other offline nodes may be unreachable
-   * @param limit of the wait for the node's stop
+   * @param limit the longest wait for the node to stop
    */
   public record Request(String node, boolean skipOffline, Duration limit) {}
 
@@ -49,7 +49,7 @@ public final class NodeRemoval {
     this.request = request;
   }
 
-  /** Checks the cluster, and changes nothing. */
+  /** Checks the cluster and returns the steps of the removal. Changes nothing. */
   public Procedure plan() throws AdminException {
     RunningCorosync corosync = RunningCorosync.of(session, machines, EMBEDDED_STEPS);
     Element cib = session.clusterCib();
@@ -103,7 +103,7 @@ public final class NodeRemoval {
     }
   }
 
-  /** A stop of the node would move its resources, or leave them behind unmanaged. */
+  /** Fails if the node runs resources: its stop would move them, or leave them unmanaged. */
   static void checkEmpty(Node node) throws AdminException {
     if (!node.isMember()) {
       throw AdminException.usage(
@@ -120,7 +120,7 @@ public final class NodeRemoval {
     }
   }
 
-  /** A node whose addition was interrupted may be known by its ban alone. */
+  /** The node's name as the cluster spells it. After an interrupted addition only a ban has it. */
   private String knownName(Element cib, CorosyncNodes membership) throws AdminException {
     Optional<String> listed = membership.node(request.node()).flatMap(CorosyncConf.Node::name);
     if (listed.isPresent()) {
@@ -131,7 +131,7 @@ public final class NodeRemoval {
         : CibFragments.spelling(cib, request.node());
   }
 
-  /** Empty if the machine is gone, or is no longer this node. */
+  /** The installation to retire; empty if the machine is gone, or is no longer this node. */
   private Optional<NodeInstallation> installation(
       RunningCorosync corosync, String name, boolean online) throws AdminException {
     NodeMachine machine = machines.of(name);
@@ -166,7 +166,10 @@ public final class NodeRemoval {
             machine, NodeFiles.read(machine, corosync.self().file(), corosync.self().cluster())));
   }
 
-  /** The node stops while the old list counts. Its Corosync may vote although Systole is down. */
+  /**
+   * Fails if quorum would be lost, since the node stops while the old list of nodes counts. The
+   * node's Corosync may vote although Systole is down.
+   */
   private static void checkQuorum(
       RunningCorosync corosync, String name, Optional<NodeInstallation> installation)
       throws AdminException {

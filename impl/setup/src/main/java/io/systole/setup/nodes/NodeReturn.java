@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Watches a node leave the cluster and come back. Safe to use from any thread. */
+/** Watches a node leave the cluster and come back. Thread-safe. */
 public final class NodeReturn {
 
   private final String node;
@@ -17,7 +17,7 @@ public final class NodeReturn {
     this.node = node;
   }
 
-  /** The CIB is now like this. */
+  /** Receives the current CIB. */
   public synchronized void seen(Element cib) {
     boolean member =
         NodeState.all(cib).stream()
@@ -31,7 +31,7 @@ public final class NodeReturn {
     }
   }
 
-  /** Waits until the node has left and is a member again; false if that took too long. */
+  /** Waits until the node has left and is a member again. Returns false on timeout. */
   public boolean await(Duration patience) {
     try {
       return returned.await(patience.toNanos(), TimeUnit.NANOSECONDS);

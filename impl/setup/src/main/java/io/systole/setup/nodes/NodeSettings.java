@@ -61,7 +61,7 @@ record NodeSettings(Path file, Element xml) {
     return path(xml, "run").orElse(DefaultConfiguration.RUN);
   }
 
-  /** Empty if the node has another engine. */
+  /** The path of {@code corosync.conf}; empty if the node has another engine. */
   Optional<Path> corosyncConf() {
     return xml.child("engine")
         .filter(engine -> engine.attribute("type", "").strip().equals("corosync"))
@@ -72,22 +72,22 @@ record NodeSettings(Path file, Element xml) {
     return xml.child("supervision").flatMap(supervision -> path(supervision, "watchdog"));
   }
 
-  /** Keys, accounts and authorities, which are the same on all nodes. */
+  /** The files of keys, accounts and CA certificates, which are the same on all nodes. */
   List<Path> sharedFiles() {
     return Stream.concat(
             named("key-file", "accounts", "ca"), Stream.of(DefaultConfiguration.REMOTE_KEY))
         .toList();
   }
 
-  /** The certificates of this node alone, and their private keys. */
+  /** The certificates that belong only to this node, and their private keys. */
   List<Path> ownFiles() {
     return named("certificate", "key").toList();
   }
 
   /**
-   * The same settings for another node.
+   * A copy of the settings for another node.
    *
-   * @param addresses for each address of this node, that of the other one on the same link
+   * @param addresses maps each address of this node to the other node's address on the same link
    */
   NodeSettings forNode(String node, Map<String, String> addresses) {
     List<Element> children =

@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 /**
  * Writes this machine's files for a cluster on Corosync.
  *
- * @param root the folder below which they are written
- * @param key the file with the key of another node; without it the node keeps or makes one
- * @param force whether files that are there are replaced
+ * @param root the folder below which the files are written
+ * @param key a file with another node's Corosync key; if empty, the node keeps or makes a key
+ * @param force whether existing files are replaced
  */
 public record NodeSetup(Setup setup, Path root, Optional<Path> key, boolean force) {
 
@@ -38,7 +38,7 @@ public record NodeSetup(Setup setup, Path root, Optional<Path> key, boolean forc
     return below(NodeFiles.COROSYNC_KEY);
   }
 
-  /** Checks all files, and changes none. */
+  /** Checks all files and returns the steps that write them. Changes nothing. */
   public Procedure plan(Consumer<String> notices) throws AdminException {
     List<Procedure.Step> steps = new ArrayList<>();
     Path conf = below(CorosyncConf.DEFAULT);

@@ -5,10 +5,10 @@ import io.systole.admin.AdminException;
 import java.util.function.Consumer;
 
 /**
- * Work on machines that has passed its checks and has not begun. Each step may be repeated, so the
- * same request continues after an interruption.
+ * A checked list of steps to run on machines. Each step is idempotent, so a repeated request
+ * continues after an interruption.
  *
- * @param warnings the risks that remain after the work
+ * @param warnings the risks that remain after the last step
  */
 public record Procedure(ImmutableList<Step> steps, ImmutableList<String> warnings) {
 
@@ -19,10 +19,10 @@ public record Procedure(ImmutableList<Step> steps, ImmutableList<String> warning
   }
 
   /**
-   * One step.
+   * One step of a procedure.
    *
-   * @param title its place and its work, such as {@code node4: start the cluster}
-   * @param details the files or values that it changes
+   * @param title the step's place and work, such as {@code node4: start the cluster}
+   * @param details the files or values that the step changes
    */
   public record Step(String title, ImmutableList<String> details, Action action) {
     public Step(String title, Action action) {

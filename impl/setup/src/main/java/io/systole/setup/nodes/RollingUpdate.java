@@ -19,15 +19,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Installs a package on one node after another. Its progress is an attribute of each node, so the
- * same request continues it from any node. A node is in standby only while the session lasts.
+ * Installs a package on one node after another. The progress is stored in node attributes, so a
+ * repeated request continues from any node. A node is in standby only while the session lasts.
  *
- * @param limit of each wait
- * @param force whether a service may pause
+ * @param limit the longest time for each wait
+ * @param force whether a service may be interrupted
  */
 public record RollingUpdate(Session session, NodePackage software, Duration limit, boolean force) {
 
-  /** The digest of the package that a node has received, or {@link #DRAINED}. */
+  /** The node attribute with the digest of the installed package, or with {@link #DRAINED}. */
   private static final String PROGRESS = "systole-update";
 
   private static final String DRAINED = "drained";
@@ -44,7 +44,7 @@ public record RollingUpdate(Session session, NodePackage software, Duration limi
   }
 
   public void run(Consumer<String> progress) throws AdminException {
-    // An earlier run may have been killed while this node was being updated.
+    // Wait for a step that a killed earlier run may have left running on this node.
     Steps steps = new Steps(progress);
     steps.run(NodeShell.local(NodeShell.LONG), "true");
     List<Node> open = remaining();
@@ -59,7 +59,7 @@ public record RollingUpdate(Session session, NodePackage software, Duration limi
 
   private void update(Node node, Steps steps) throws AdminException {
     Drain drain = new Drain(session, node.name(), limit);
-    // A standby of the administrator's own stays.
+    // A node that the administrator has put in standby stays in standby.
     boolean returns = is(node, DRAINED) || !node.standby();
     steps.progress().accept(node.name() + ": draining");
     ClusterState _ = drain.await(state -> state.online() || is(state, DRAINED));

@@ -17,7 +17,7 @@ import java.util.Optional;
 /** The Corosync of this node's cluster, whose list of nodes is about to change. */
 record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles files) {
 
-  /** This script polls for the new list, because Corosync has no event for the end of a reload. */
+  /** A script that polls for the new list of nodes: Corosync signals no end of a reload. */
   private static final String AWAIT_RELOAD =
       """
       for try in $(seq 50); do
@@ -36,9 +36,9 @@ record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles file
   }
 
   /**
-   * Fails unless root asks on a node that has Corosync.
+   * Fails unless the caller is root and the node uses Corosync.
    *
-   * @param steps the way to do the same with the embedded engine
+   * @param steps the manual steps for the embedded engine, which are shown as the remedy
    */
   static RunningCorosync of(Session session, NodeMachine.Finder machines, String steps)
       throws AdminException {
@@ -91,7 +91,7 @@ record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles file
     }
   }
 
-  /** Fails if the watchdog, which fences now, could not do so with the new list. */
+  /** Fails if fencing by watchdog works now, but would not work with the new list of nodes. */
   void checkWatchdog(CorosyncNodes wanted) throws AdminException {
     Duration timeout = self.supervision().watchdogTimeout();
     if (!timeout.isZero()
@@ -107,9 +107,9 @@ record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles file
 
   /**
    * The step that gives all nodes the edited file, and has Corosync read it. Fails if the file of a
-   * node differs in another way, which the step would overwrite.
+   * node has another difference, which the step would overwrite.
    *
-   * @param nodes this node first: its file decides the new node's id when the command is repeated
+   * @param nodes all machines, this node first: in a repeated command its file sets the new id
    */
   Procedure.Step change(List<NodeMachine> nodes, Edit edit) throws AdminException {
     CorosyncNodes wanted = edit.apply(membership());

@@ -7,11 +7,11 @@ import io.systole.kernel.NodeName;
 import java.util.List;
 
 /**
- * The files of a new cluster on Corosync.
+ * The settings of a new cluster on Corosync.
  *
- * @param cluster its name
+ * @param cluster the name of the cluster
  * @param self the node whose files are written
- * @param tokenMillis after how long without a sign a node is lost
+ * @param tokenMillis Corosync's token timeout, after which a silent node counts as lost
  */
 public record Setup(String cluster, NodeName self, ImmutableList<Place> nodes, int tokenMillis) {
 
@@ -51,7 +51,7 @@ public record Setup(String cluster, NodeName self, ImmutableList<Place> nodes, i
     return all;
   }
 
-  /** The name, if a line of {@code corosync.conf} can have it. */
+  /** Returns the name, or fails if {@code corosync.conf} cannot hold it as a cluster's name. */
   public static String clusterName(String name) throws AdminException {
     if (!name.matches("[^\\p{Cc}{}]+") || !name.strip().equals(name)) {
       throw AdminException.usage(

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * Runs the steps of an update or a takeover. A step ends although its caller is killed, and before
- * the next step on its node begins. So a command that is repeated never meets half a step.
+ * Runs the steps of an update or a takeover. A step runs to its end even if its caller is killed,
+ * and the next step on that node waits for it. So a repeated command never finds a step half done.
  *
- * @param lock the file that a step locks on its node. Its output is kept beside it, because {@code
- *     /tmp} may be read-only
+ * @param lock the file that a step locks on its node. The step's output is kept beside this file,
+ *     because {@code /tmp} may be read-only
  */
 public record Steps(Consumer<String> progress, Path lock) {
 
@@ -21,7 +21,7 @@ public record Steps(Consumer<String> progress, Path lock) {
   /** Runs a script that has to succeed. */
   public void run(Shell node, String script) throws AdminException {
     String file = Shell.quoted(lock.toString());
-    // Every user who can open the file can hold the lock. Earlier versions left it readable.
+    // Any user who can open the file can hold the lock, and earlier versions left it readable.
     String prepare = "(umask 077; : >>" + file + "); chmod 600 " + file + "; ";
     if (node.must(prepare + "flock -n " + file + " true || echo held").contains("held")) {
       progress.accept(node + ": waiting for an earlier step, which holds " + lock);

@@ -21,19 +21,19 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Lets the running nodes go on without all others, on an administrator's word that those are off.
+ * Lets the running nodes continue alone, after an administrator confirms that the others are off.
  *
  * <p>Source: votequorum(5), corosync-quorumtool(8).
  *
  * @param local the machine of the session's node
- * @param limit of each wait
+ * @param limit the longest time for each wait
  */
 public record Unblocking(Session session, NodeMachine local, Duration limit) {
 
   /**
-   * The nodes of the engine's list that are out of reach.
+   * The nodes in the engine's configuration that are unreachable.
    *
-   * @throws AdminException if the engine of a node without a controller answers, so it is not off
+   * @throws AdminException if a node lacks a controller but its engine answers, so it is not off
    */
   public ImmutableList<String> absent() throws AdminException {
     List<Element> reachable = session.cluster().controllerState().children("node");
@@ -93,7 +93,7 @@ public record Unblocking(Session session, NodeMachine local, Duration limit) {
           "On the running nodes, set expected-votes in systole.xml to their number and two-node to"
               + " false, and restart Systole.");
     }
-    // This comes first, since Corosync then takes the expected votes from its configuration again.
+    // Cancel wait_for_all first, since that makes Corosync reread its configured expected votes.
     if (local.holds("corosync-cmapctl -g runtime.votequorum.wait_for_all_status | grep '= 1$'")) {
       String _ = local.must("corosync-cmapctl -s quorum.cancel_wait_for_all u8 1");
     }

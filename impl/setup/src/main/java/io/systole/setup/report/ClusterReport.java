@@ -21,10 +21,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The material of a report.
+ * The content of a diagnostic report.
  *
- * @param nodes the parts of all nodes, by their names
- * @param plans the inputs of the plans of that time and their index, by their file names
+ * @param nodes the part of each node, by node name
+ * @param plans the inputs of the plans in the report's period and their index, by file name
  */
 public record ClusterReport(
     Timeline timeline,

@@ -23,9 +23,10 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Replaces the digests of a CIB whose secrets were hidden. The old ones would let passwords be
- * guessed, and without any the scheduler would restart each resource. A digest that fitted the real
- * parameters becomes that of the hidden ones, and any other becomes one that fits nothing.
+ * Replaces the digests of parameters in a CIB whose secrets were masked. The old digests would let
+ * passwords be guessed, and without digests the scheduler would restart each resource. A digest
+ * that matched the real parameters is replaced by the digest of the masked parameters. Any other
+ * digest is replaced by a value that matches nothing.
  */
 final class DigestRenewal {
 
@@ -41,7 +42,7 @@ final class DigestRenewal {
   private final Digests maskedDigests;
   private final Map<Place, Map<String, String>> renewed = new HashMap<>();
 
-  /** An outdated digest may be the right one of another resource, node or operation. */
+  /** The scope of a digest. A stale digest may be right for another resource, node or task. */
   private record Place(String node, String resource, String task, long intervalMillis) {
     Place {
       node = NodeName.key(node);
@@ -55,7 +56,7 @@ final class DigestRenewal {
     this.real = real;
     this.masked = masked;
     this.realDigests = new Digests(real.cluster(), real.assignment()::node);
-    // A container's place is part of some parameters, and the stale digests may have changed it.
+    // Use the real node of a container: some parameters have it, and stale digests may move it.
     this.maskedDigests =
         new Digests(
             masked.cluster(),
@@ -66,7 +67,7 @@ final class DigestRenewal {
             });
   }
 
-  /** The CIB {@code masked}, which still has the digests of {@code real}, with new ones. */
+  /** Returns {@code masked}, which still has the digests of {@code real}, with new digests. */
   static Element of(Element real, Element masked, long nowSeconds) {
     DigestRenewal renewal =
         new DigestRenewal(
@@ -133,7 +134,7 @@ final class DigestRenewal {
     }
   }
 
-  /** Takes an element of the status, with the node and the resource that it is part of. */
+  /** Renews the digests in an element of the status, given its enclosing node and resource. */
   private Element rewritten(Element element, String outerNode, String outerResource) {
     String node = element.attribute(element.is(NodeState.TAG) ? "uname" : "node", outerNode);
     String resource =

@@ -26,7 +26,7 @@ final class NodeLogs {
     this.most = most;
   }
 
-  /** In the order of time, each with its stack. The oldest are left out beyond {@code most}. */
+  /** The entries by time, with stack traces. Only the newest {@code most} characters are kept. */
   static String read(Path folder, TimeSpan span, long most) throws IOException {
     NodeLogs logs = new NodeLogs(most);
     for (Path file : LogFiles.files(folder)) {

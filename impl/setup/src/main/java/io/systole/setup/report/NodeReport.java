@@ -38,7 +38,7 @@ final class NodeReport {
     this.redaction = redaction;
   }
 
-  /** Collects what can be had, also if the daemons are down, in about so many characters. */
+  /** Collects all available sources, even if the daemons are down, within the size limit. */
   static Element collect(
       Session session, Selection selection, Redaction redaction, List<String> logFiles)
       throws AdminException {

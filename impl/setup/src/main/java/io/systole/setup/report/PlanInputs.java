@@ -30,14 +30,14 @@ final class PlanInputs {
 
   private static final int MAX_PLANS = 1000;
 
-  /** About the size of an element as indented text. */
+  /** The estimated length of an element as indented text. */
   private static final int ELEMENT_CHARS = 100;
 
   private final Archive archive;
   private final Redaction redaction;
   private final Map<String, String> files = new TreeMap<>();
 
-  /** The newest first. */
+  /** The lines of the index, the newest plan first. */
   private final List<String> index = new ArrayList<>();
 
   private PlanInputs(Archive archive, Redaction redaction) {
@@ -45,7 +45,7 @@ final class PlanInputs {
     this.redaction = redaction;
   }
 
-  /** The texts by their names. The oldest plans are left out beyond about {@code maxChars}. */
+  /** The files' texts by name. Beyond about {@code maxChars}, the oldest plans are left out. */
   static ImmutableMap<String, String> collect(
       Archive archive, TimeSpan span, Redaction redaction, long maxChars) throws AdminException {
     List<Kept> plans =
@@ -76,13 +76,13 @@ final class PlanInputs {
     return ImmutableMap.copyOf(inputs.files);
   }
 
-  /** The input of a plan without secrets, with its time, and with digests that fit it. */
+  /** The input of a plan without secrets, with the plan's time and with renewed digests. */
   static Element masked(Snapshot snapshot, Redaction redaction) {
     Element real = RunningOperations.asPending(Replay.dated(snapshot));
     return DigestRenewal.of(real, redaction.values(real), snapshot.summary().nowSeconds());
   }
 
-  /** Learns all secrets first: the text of a failure may quote a password of an older plan. */
+  /** Fetches the plans and learns all secrets first: a failure may quote an older password. */
   private Map<Kept, byte[]> fetch(List<Kept> plans, long maxChars) throws AdminException {
     Map<Kept, byte[]> fetched = new LinkedHashMap<>();
     long chars = 0;
@@ -120,7 +120,10 @@ final class PlanInputs {
     return text.length();
   }
 
-  /** A simulation knows neither the running operations' results nor the DC's ages of failures. */
+  /**
+   * A remark if a simulation gives other steps. A simulation knows neither the results of running
+   * operations nor the ages of failures as the DC saw them.
+   */
   private static String remark(Snapshot snapshot, Element cib) {
     Plan simulated = Plan.of(EffectiveCib.of(cib), snapshot.summary().nowSeconds(), Origin.SAVED);
     if (Replay.hasDecisionsOf(snapshot, simulated)) {

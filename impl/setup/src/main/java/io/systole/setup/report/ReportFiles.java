@@ -54,7 +54,7 @@ public final class ReportFiles {
     }
   }
 
-  /** The texts by their paths within the report. */
+  /** The texts of the report's files, by their paths within the report. */
   private static Map<String, String> files(ClusterReport report) {
     Map<String, String> files = new LinkedHashMap<>();
     files.put("timeline.txt", report.timelineText());
@@ -67,7 +67,7 @@ public final class ReportFiles {
     return files;
   }
 
-  /** No name from another node leads out of the archive's folder. */
+  /** Sanitizes a name, so that no name from another node leads out of the archive's folder. */
   static String plain(String name) {
     return name.replaceAll("^\\.|^$|[^\\w.-]", "_");
   }

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Further files of a report, and the way to the other nodes.
+ * Further files for a report, and how to reach the other nodes.
  *
- * @param logFiles to collect on each node
- * @param user to log in as, instead of the caller
- * @param command with its arguments, in place of ssh; empty for ssh
+ * @param logFiles the further log files to collect on each node
+ * @param user the user to log in as, instead of the caller
+ * @param command a command with its arguments to use in place of ssh; empty for ssh
  */
 public record ReportSources(List<String> logFiles, Optional<String> user, List<String> command) {
 

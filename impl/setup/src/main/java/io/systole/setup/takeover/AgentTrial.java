@@ -28,10 +28,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs the agents of one node as Systole would, before it has the node: the metadata of each agent,
- * and the monitor of each fence device. Neither changes anything.
+ * Runs the agents of one node as Systole would, before the takeover: the metadata call of each
+ * agent, and the monitor of each fence device. Neither changes anything.
  *
- * @param secrets those of the manager that has the node
+ * @param secrets the secrets of the cluster manager that currently runs the node
  */
 record AgentTrial(AgentSettings settings, Secrets secrets, ClusterState cluster) {
 
@@ -59,7 +59,7 @@ record AgentTrial(AgentSettings settings, Secrets secrets, ClusterState cluster)
           && (runs || preferences.scores(resource).get(node.index()) >= 0)) {
         trouble = monitor(resource, node);
       }
-      // Pacemaker may fail in the same way where the resource does not run.
+      // Only a warning where the resource does not run, since Pacemaker may fail there too.
       TrialResult kind = runs ? TrialResult.PROBLEM : TrialResult.WARNING;
       trouble.ifPresent(why -> found.add(kind.saying(resource.configId() + ": " + why)));
     }

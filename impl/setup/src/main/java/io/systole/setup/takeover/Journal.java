@@ -14,27 +14,27 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * How far a change of the manager has come. It is stored before each step.
+ * The progress of a takeover from one cluster manager by the other. It is stored before each step.
  *
- * @param id names the folder that keeps the old state on each node
+ * @param id the name of the folder that keeps the old state on each node
  * @param maintenance the administrator's own value of {@code maintenance-mode}
- * @param cib with its status, from the manager that is replaced
+ * @param cib the CIB with its status, from the manager that is replaced
  */
 public record Journal(Manager to, Journal.Step next, String id, boolean maintenance, Element cib) {
   public static final Path FOLDER = Path.of("/var/lib/systole-takeover");
 
   private static final Path FILE = FOLDER.resolve("journal.xml");
 
-  /** In order. From the end of the first to the end of the last, nothing is recovered. */
+  /** The steps in order. Between the ends of FREEZE and THAW, no failure is recovered. */
   public enum Step {
     FREEZE,
-    /** Only on the way back from {@link #CONNECT}, where the manager would stop guests. */
+    /** Used only to go back from {@link #CONNECT}, where the manager would stop guests. */
     REFREEZE,
     STOP,
     PREPARE,
     START,
     LOAD,
-    /** Only with remote nodes; see {@link RemoteHandover}. */
+    /** Used only if there are remote nodes; see {@link RemoteHandover}. */
     CONNECT,
     COMPARE,
     THAW,
@@ -87,7 +87,7 @@ public record Journal(Manager to, Journal.Step next, String id, boolean maintena
     return new Journal(to, following, id, maintenance, saved);
   }
 
-  /** The way back from here. */
+  /** The journal that takes the cluster back from this step to the previous manager. */
   public Journal reversed() {
     Journal.Step first =
         switch (next) {

@@ -13,7 +13,7 @@ public enum Manager {
   PACEMAKER("/var/lib/pacemaker/lrm/secrets"),
   SYSTOLE("/var/lib/systole/secrets");
 
-  /** The alias goes first; after it the name means Pacemaker's own unit. */
+  /** Removes Systole's unit alias first, so that the name pacemaker means Pacemaker's unit. */
   static final String STOP_BOTH =
       """
       systemctl stop systole; systemctl disable systole; systemctl disable pacemaker
@@ -60,7 +60,7 @@ public enum Manager {
     return this == SYSTOLE ? PACEMAKER : SYSTOLE;
   }
 
-  /** The CIB with which this manager decides as the other one did. */
+  /** Adapts the CIB so that this manager decides as the other manager did. */
   public Element reading(Element cib) {
     return this == SYSTOLE ? TakeoverChecks.withTimeZone(cib, ZoneId.systemDefault()) : cib;
   }
@@ -74,8 +74,8 @@ public enum Manager {
   }
 
   /**
-   * Moves the state of both managers aside, so that this one begins without resources, and gives it
-   * the secrets and the commands.
+   * A script that moves the state of both managers aside, so that this manager begins without
+   * resources. It also hands the secrets and the commands to this manager.
    */
   String prepare(Path kept) {
     return lenientFormat(

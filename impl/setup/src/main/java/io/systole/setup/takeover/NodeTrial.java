@@ -21,10 +21,10 @@ import io.systole.xml.Element;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** All that only a node itself can find out before Systole takes it over. Nothing is changed. */
+/** The checks before a takeover that only the node itself can run. They change nothing. */
 public record NodeTrial(Session session, ClusterState cluster, Node node) {
 
-  /** Elements of the kinds of {@link TrialResult}. */
+  /** Runs the checks, and returns one element per finding, named by a {@link TrialResult}. */
   public ImmutableList<Element> run() throws AdminException {
     NodeConfiguration own;
     try {
@@ -61,7 +61,7 @@ public record NodeTrial(Session session, ClusterState cluster, Node node) {
         .build();
   }
 
-  /** Agents ask the cluster by Pacemaker's commands, and ours have no daemons yet. */
+  /** Gives agents Pacemaker's commands, since Systole's commands have no daemons to ask yet. */
   private static AgentSettings besidePacemaker(AgentSettings own) {
     Map<String, String> environment = new TreeMap<>(own.environment());
     environment.put("PATH", CommandRunner.PATH);

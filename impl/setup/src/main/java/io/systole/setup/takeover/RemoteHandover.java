@@ -9,9 +9,9 @@ import io.systole.xml.Element;
 import java.util.Set;
 
 /**
- * How remote nodes, guests and bundles change their manager. Their connections end with the old
- * manager, and their resources run on. In maintenance the new manager would not connect, and so
- * would not find these resources. Therefore it manages the connections alone for one step.
+ * Hands remote nodes, guests and bundles to the new manager. Their connections end with the old
+ * manager, but their resources keep running. In maintenance the new manager would not connect, and
+ * so would not find these resources. Therefore it manages only the connections for one step.
  */
 final class RemoteHandover {
 
@@ -21,7 +21,7 @@ final class RemoteHandover {
     return cluster.nodes().stream().anyMatch(node -> !node.isMember() && node.online());
   }
 
-  /** The CIB in which only connections are managed, and the guests that they lead into. */
+  /** A copy of the CIB in which only the connections and their guests are managed. */
   static Element connecting(Element cib) {
     ImmutableSet.Builder<String> managed = ImmutableSet.builder();
     for (Resource resource : Services.present(cib).resources()) {

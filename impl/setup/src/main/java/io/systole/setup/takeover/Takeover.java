@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Carries out the steps of a {@link Journal}. Both directions are the same, since both managers
- * have the same commands; the ones on the path are those of the manager that has the node.
+ * Carries out the steps of a {@link Journal}. Both directions work alike, since both managers have
+ * the same commands. The commands on the PATH belong to the node's current manager.
  */
 public record Takeover(
     Consumer<String> progress, Shell here, ImmutableList<NodeShell> nodes, boolean force) {
@@ -35,13 +35,13 @@ public record Takeover(
 
   private static final String WAIT = "crm_resource --wait --timeout=600s";
 
-  /** A node that restarts changes the membership twice. */
+  /** The most attempts at a step. A node that restarts changes the membership twice. */
   private static final int ATTEMPTS = 4;
 
-  /** A step that has taken longer is not repeated. */
+  /** A step that has already taken longer than this is not repeated. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  /** Pacemaker has no event for it, and waits 20 s for a coordinator that is not there. */
+  /** Polls until all nodes join. Pacemaker has no event for it, and waits 20 s for a lost DC. */
   private static final String AWAIT_NODES =
       """
       for try in $(seq 600); do
@@ -68,8 +68,8 @@ public record Takeover(
   }
 
   /**
-   * A node whose daemons restart can make a command of the manager fail. Since nothing is recovered
-   * meanwhile, the step is then repeated when that node is back.
+   * Runs the next step, with retries. A command can fail while a node's daemons restart. Since
+   * nothing is recovered meanwhile, the step is then repeated when that node is back.
    */
   void take(Journal journal) throws AdminException {
     Stopwatch since = Stopwatch.createStarted();
@@ -115,7 +115,7 @@ public record Takeover(
     String _ = here.must("crm_attribute --name maintenance-mode --update " + on + "; " + WAIT);
   }
 
-  /** A manager stops what it still manages when it is stopped itself. */
+  /** Reads the CIB. Fails if a running resource is managed: it would stop with its manager. */
   private Element frozen() throws AdminException {
     Element cib = here.document(QUERY);
     for (Resource resource : Services.present(cib).resources()) {
@@ -135,7 +135,7 @@ public record Takeover(
     }
   }
 
-  /** The configuration comes last, so that its first plan knows scores, counts and tickets. */
+  /** Loads the status first, so that the first plan knows scores, fail counts and tickets. */
   private void load(Journal journal) throws AdminException {
     String _ = here.must("sh -e", Shell.bytes(statusScript(journal.cib())));
     configure(configuration(journal));
@@ -153,7 +153,7 @@ public record Takeover(
     String _ = here.must("sh -e", Shell.bytes(lines(attributeUpdates(journal.cib(), true))));
   }
 
-  /** The frozen CIB as the new manager has to get it. */
+  /** The CIB in maintenance mode, adapted for the new manager. */
   private Element configuration(Journal journal) throws AdminException {
     String version =
         Services.present(here.document(QUERY)).options().text(ClusterOption.DC_VERSION);
@@ -204,7 +204,7 @@ public record Takeover(
     return String.join("\n", commands) + "\n";
   }
 
-  /** A manager takes the attributes of a remote node only when it knows that node. */
+  /** The commands that set node attributes. The manager must know a remote node beforehand. */
   private static List<String> attributeUpdates(Element cib, boolean ofRemoteNodes) {
     List<String> commands = new ArrayList<>();
     for (NodeState state : NodeState.in(cib.child("status").orElseThrow())) {
@@ -231,7 +231,7 @@ public record Takeover(
   private void compare(Journal journal) throws AdminException {
     List<String> differences = differences(journal);
     if (!differences.isEmpty()) {
-      // A node may have been away just then.
+      // A node may have been offline during the first comparison.
       awaitNodes();
       differences = differences(journal);
     }

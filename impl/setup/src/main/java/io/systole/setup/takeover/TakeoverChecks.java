@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class TakeoverChecks {
   private TakeoverChecks() {}
 
-  /** Before anything is changed. */
+  /** The obstacles that the CIB shows before a takeover begins. */
   public static List<String> obstacles(Element cib, Manager to) {
     ClusterState cluster = Services.present(cib);
     List<String> found = new ArrayList<>();
@@ -73,7 +73,7 @@ public final class TakeoverChecks {
     return found;
   }
 
-  /** Pacemaker never holds a change. Empty if Systole would not either. */
+  /** A note if Systole would delay changes until a fencing, which Pacemaker never does. */
   public static Optional<String> noteOnChanges(Element cib) {
     var options = Services.present(cib).options();
     return options.fencing() && !options.is(ClusterOption.CHANGES_BEFORE_FENCING)
@@ -119,7 +119,7 @@ public final class TakeoverChecks {
     return found;
   }
 
-  /** The CIB with each cluster option changed. */
+  /** Applies {@code change} to each cluster option of the CIB. */
   static Element withOptions(Element element, UnaryOperator<Element> change) {
     return switch (element.name()) {
       case "cib", "configuration", "crm_config", "cluster_property_set" ->
@@ -130,7 +130,7 @@ public final class TakeoverChecks {
     };
   }
 
-  /** Pacemaker reads rules in the time zone of the machine. An option that is set is kept. */
+  /** Sets the time zone option, if unset, to the machine's zone, in which Pacemaker reads rules. */
   static Element withTimeZone(Element cib, ZoneId machine) {
     String option = ClusterOption.TIME_ZONE.word();
     if (TimeZones.isUtc(machine)
@@ -159,7 +159,7 @@ public final class TakeoverChecks {
         : Optional.empty();
   }
 
-  /** Fence devices and connections are always started anew. */
+  /** False for fence devices and connections, which the new manager always starts anew. */
   private static boolean outlastsTheManager(Resource resource) {
     return !resource.isFenceDevice() && !resource.isConnection();
   }

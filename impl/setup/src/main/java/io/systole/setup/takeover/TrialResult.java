@@ -3,11 +3,11 @@ package io.systole.setup.takeover;
 import com.google.common.base.Ascii;
 import io.systole.xml.Element;
 
-/** The kinds of what a node finds before a takeover. */
+/** The kinds of findings from the checks of a node before a takeover. */
 public enum TrialResult {
-  /** Nothing overrules it. */
+  /** Prevents the takeover, even with {@code --force}. */
   OBSTACLE,
-  /** {@code --force} overrules it. */
+  /** Prevents the takeover, unless {@code --force} is given. */
   PROBLEM,
   WARNING,
   /** A line of instructions, which is printed once for all nodes. */

@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Whether the fencing by SBD or by the watchdog of one node still works after a takeover. The
- * daemon {@code sbd} sees its disks and Corosync, but not Systole.
+ * Checks that a node's fencing by SBD or by watchdog still works after a takeover. The daemon
+ * {@code sbd} monitors its disks and Corosync, but not Systole.
  */
 record WatchdogTrial(Sbd sbd, NodeConfiguration node, ClusterState cluster) {
 
@@ -148,7 +148,7 @@ record WatchdogTrial(Sbd sbd, NodeConfiguration node, ClusterState cluster) {
     return found.build();
   }
 
-  /** The shortest time that one of SBD's devices has for a fencing. */
+  /** The shortest fencing timeout among the fence devices of SBD. */
   private long fencingSeconds() {
     long general = cluster.options().millis(ClusterOption.FENCING_TIMEOUT);
     String own = "pcmk_" + cluster.options().fencingAction() + "_timeout";
