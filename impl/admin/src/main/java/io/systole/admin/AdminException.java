@@ -9,7 +9,7 @@ public class AdminException extends Exception {
 
   /** Each kind has an exit status of the same name. */
   public enum Kind {
-    /** It failed for a reason that no other kind names. */
+    /** A failure that no other kind covers. */
     ERROR,
     /** A value is wrong. */
     INVALID_PARAMETER,
@@ -39,13 +39,13 @@ public class AdminException extends Exception {
     NO_SUCH,
     /** The cluster has no quorum. */
     NO_QUORUM,
-    /** It could do harm, and was not forced. */
+    /** The action could do harm, and was not forced. */
     UNSAFE,
     /** The name is in use. */
     EXISTS,
     /** The name matches several things. */
     MULTIPLE,
-    /** It took too long. */
+    /** The question or action took too long. */
     TIMEOUT
   }
 
@@ -54,7 +54,7 @@ public class AdminException extends Exception {
   private final String remedy;
 
   /**
-   * @param problem names the thing and the value
+   * @param problem the error message, which names the affected object and the wrong value
    * @param remedy a sentence for the administrator, or the empty string
    */
   public AdminException(Kind kind, String problem, String remedy) {
@@ -68,7 +68,7 @@ public class AdminException extends Exception {
     return new AdminException(Kind.USAGE, problem, remedy);
   }
 
-  /** Nothing has that name. The remedy suggests similar names. */
+  /** The failure for an unknown name. The remedy suggests similar names. */
   public static AdminException noSuch(String what, String name, Collection<String> known) {
     return new AdminException(
         Kind.NO_SUCH, "there is no " + what + " '" + name + "'", Suggestions.sentence(name, known));

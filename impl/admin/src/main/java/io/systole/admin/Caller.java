@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 /**
  * The program that asks a question or requests an action.
  *
- * @param command its name, which the daemons record
+ * @param command the program's name, which the daemons record
  * @param environment the value of each variable, such as {@code CIB_user}; empty if it is not set
  * @param takesAdvice whether each change is checked for likely mistakes
  * @param notices receives warnings, and the reasons of long waits, as lines
@@ -20,8 +20,8 @@ public record Caller(
     Consumer<String> notices) {
 
   /**
-   * The author of this caller's changes. The executor names the resource to an agent, and {@code
-   * drbdadm} names one to its handlers.
+   * The author of this caller's changes. An agent or a handler of {@code drbdadm} is recognized by
+   * the environment variable that names its resource.
    */
   public Author author() {
     if (!environment.apply("DRBD_RESOURCE").isEmpty()) {
@@ -40,7 +40,7 @@ public record Caller(
     return environment.apply("OCF_RESOURCE_INSTANCE");
   }
 
-  /** Whether an agent has started the caller while it checks the values of a preview. */
+  /** Whether the caller was started by an agent that is validating values for a preview. */
   public boolean isInPreview() {
     return environment.apply("OCF_RESKEY_" + AgentCall.PREVIEW).equals("true");
   }

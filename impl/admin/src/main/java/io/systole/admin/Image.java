@@ -3,7 +3,7 @@ package io.systole.admin;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The installed image: where its programs and agents lie. */
+/** The paths of the installed Systole image, which holds the programs and agents. */
 public final class Image {
 
   private static final String HOME = "systole.home";

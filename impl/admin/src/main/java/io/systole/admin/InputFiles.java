@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 
-/** Files that commands read. A packed one is recognized by its content, whatever its name is. */
+/** Reads input files. Compression is recognized by the content, not by the file's name. */
 public final class InputFiles {
 
   private InputFiles() {}
@@ -44,7 +44,7 @@ public final class InputFiles {
     }
   }
 
-  /** Why a file can't be used, for people. */
+  /** The reason why a file can't be read, as text for the user. */
   public static String reason(IOException failure) {
     return switch (failure) {
       case NoSuchFileException _ -> "there is no such file";

@@ -11,7 +11,7 @@ public final class Suggestions {
 
   private Suggestions() {}
 
-  /** A sentence that names near words, or else all of them. */
+  /** A sentence that suggests the known words similar to {@code word}, or else lists all. */
   public static String sentence(String word, Collection<String> known) {
     ImmutableList<String> near = SpellingSuggestions.nearest(word, known, MAX_COUNT);
     if (!near.isEmpty()) {

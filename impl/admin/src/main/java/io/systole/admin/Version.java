@@ -5,7 +5,7 @@ import io.systole.node.Builds;
 /** The version of this program. */
 public final class Version {
 
-  /** The release of Pacemaker whose commands, schemas and feature set ours stand for. */
+  /** The Pacemaker release whose commands, schemas and feature set Systole matches. */
   public static final String PACEMAKER = "3.0.2";
 
   private Version() {}
@@ -15,8 +15,8 @@ public final class Version {
   }
 
   /**
-   * The line of Pacemaker's commands. Agents take its second word, and some are misled if the word
-   * Pacemaker is on a second line.
+   * The version line of the Pacemaker-compatible commands. Agents read its second word, and some
+   * are misled if the word Pacemaker is on a second line.
    */
   public static String pacemakerLine() {
     return "Pacemaker " + PACEMAKER + " (" + line() + ")";

@@ -19,9 +19,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * The waits of one change: for the nodes to agree on one CIB, and for a term. An agent's change
- * waits for as long as its operation runs, and pauses that operation's timeout. Any other waits for
- * the fencing that is under way. See docs/adr/0040.
+ * Sends one CIB change, and waits if the nodes must first agree on one CIB or begin a term. An
+ * agent's change waits for as long as its operation runs, and pauses that operation's timeout. Any
+ * other change waits for the fencing that is under way. See docs/adr/0040.
  */
 final class ChangeWait implements AutoCloseable {
 
@@ -34,9 +34,7 @@ final class ChangeWait implements AutoCloseable {
   /** How long a change waits for a fencing to begin, or for a further attempt. */
   private static final Duration FENCING = Duration.ofSeconds(45);
 
-  /**
-   * After that, how often it checks that the attempt still runs. A term follows within this time.
-   */
+  /** The interval at which a longer fencing is checked. A term follows within this time. */
   private static final Duration FURTHER = Duration.ofSeconds(5);
 
   private final ClusterClient client;
@@ -45,7 +43,7 @@ final class ChangeWait implements AutoCloseable {
   private final Semaphore news = new Semaphore(0);
   private final AtomicReference<Element> round = new AtomicReference<>(Element.of("round"));
 
-  /** Such as "monitor of db", if an agent makes the change. */
+  /** The operation of the agent that makes the change, such as "monitor of db". */
   private final Optional<String> operation;
 
   private volatile boolean operationEnded;
@@ -53,14 +51,14 @@ final class ChangeWait implements AutoCloseable {
   private boolean held;
   private long deadline = System.nanoTime() + ClusterClient.AGREEMENT.toNanos();
 
-  /** The fencings that ran when {@link #FENCING} was over, and at each check since. */
+  /** The fencings that were pending after {@link #FENCING}, and at each check since. */
   private Optional<Set<String>> fencings = Optional.empty();
 
   /**
-   * The caller's part.
+   * The caller's settings for the wait.
    *
-   * @param timeout replaces all other limits of the wait for a term
-   * @param resource whose agent has called the command; empty if none has
+   * @param timeout a limit that replaces all other limits of the wait for a term
+   * @param resource the resource whose agent has called the command; empty if there is none
    * @param notices receives the reason of a wait for a term
    */
   record Settings(
@@ -76,7 +74,7 @@ final class ChangeWait implements AutoCloseable {
     this.operation = settings.resource().isEmpty() ? Optional.empty() : pauseTimeout();
   }
 
-  /** Each new view can leave the outcome open. The change is repeated only if it was not made. */
+  /** Sends a change. If a new view leaves its outcome unknown, repeats it only if not made. */
   Element sendOnce(Element change) throws AdminException, IpcException {
     for (int tries = 1; ; tries++) {
       try {
@@ -93,12 +91,12 @@ final class ChangeWait implements AutoCloseable {
     }
   }
 
-  /** Repeats the change whenever its outcome is open. */
+  /** Sends a change, and repeats it whenever its outcome is unknown. */
   Element sendAtLeastOnce(Element change) throws AdminException, IpcException {
     return send(change, ImmutableSet.of(NOT_SYNCHRONISED, UNKNOWN_OUTCOME));
   }
 
-  /** Whether the next term has the last change. Older versions do not know the question. */
+  /** Asks whether the next term contains the last change. Older versions refuse to answer. */
   private Element outcome(IpcException doubt) throws AdminException, IpcException {
     try {
       return send(Element.of("change-outcome"), ImmutableSet.of(NOT_SYNCHRONISED));
@@ -108,7 +106,7 @@ final class ChangeWait implements AutoCloseable {
     }
   }
 
-  /** After an error with one of the {@code passing} codes, the request is sent again. */
+  /** Sends a request, and repeats it after an error with one of the {@code passing} codes. */
   private Element send(Element request, ImmutableSet<String> passing)
       throws AdminException, IpcException {
     Element plain = request.without(CibEditCodec.AUTHOR);
@@ -173,10 +171,10 @@ final class ChangeWait implements AutoCloseable {
     settings.notices().accept("Waiting up to " + limit.toSeconds() + " s: " + reason + ".");
   }
 
-  /** Waits until another round has ended, which may answer differently; false if it gives up. */
+  /** Waits until another round has ended, so that a retry may succeed. False means give up. */
   private boolean awaitRound() throws AdminException {
     if (!subscribed) {
-      // The subscription begins with the present state, which may be that of a later round.
+      // The first event is the current state, which may already belong to a later round.
       subscribed = true;
       aside.subscribe(
           "cib", Element.of("subscribe", "patches", "true"), this::received, news::release);

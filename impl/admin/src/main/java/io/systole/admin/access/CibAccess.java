@@ -12,13 +12,13 @@ import java.util.Optional;
 /** The CIB that a command works on: that of a running cluster, or one in a file. */
 public interface CibAccess {
 
-  /** Names a file to work on instead of the cluster's CIB, as in all of Pacemaker's commands. */
+  /** The variable that names a file to use instead of the cluster's CIB, as in Pacemaker. */
   String FILE_VARIABLE = "CIB_file";
 
-  /** Names the user whose rights count. Only a user with all rights may name another user. */
+  /** The variable that names the user whose rights count. Naming another needs all rights. */
   String USER_VARIABLE = "CIB_user";
 
-  /** Makes commands work on the cluster of another machine. */
+  /** The variable that makes commands work on the cluster of another machine. */
   String PORT_VARIABLE = "CIB_port";
 
   /** Answers {@code <query>}. */
@@ -30,7 +30,7 @@ public interface CibAccess {
     return filtered.isPresent() ? filtered.get() : question.answer(CibView.of(query("")));
   }
 
-  /** The same for a caller who has just read the CIB. */
+  /** The answer to a question, for a caller who has just read the CIB as {@code read}. */
   default <R> R ask(CibQuestion<R> question, Element read) throws AdminException {
     Optional<R> filtered = askIfRestricted(question);
     return filtered.isPresent() ? filtered.get() : question.answer(CibView.of(read));
@@ -41,7 +41,7 @@ public interface CibAccess {
     return Optional.empty();
   }
 
-  /** The answer that a running CIB manager keeps for a question. Empty if it keeps none. */
+  /** The running CIB manager's cached answer to a question. Empty if there is none. */
   default <R> Optional<R> keptAnswer(CibQuestion<R> question) throws AdminException {
     return Optional.empty();
   }
@@ -66,7 +66,7 @@ public interface CibAccess {
     edit(CibFragments.transientAttribute(query(""), node, name, value));
   }
 
-  /** Makes a file hold exactly this CIB, with its status and version. */
+  /** Replaces the content of a CIB file by this CIB, including its status and version. */
   default void overwrite(Element cib) throws AdminException {
     throw AdminException.usage("only a CIB in a file can be overwritten", "Set CIB_file.");
   }
@@ -76,7 +76,7 @@ public interface CibAccess {
     return this instanceof LiveCib || this instanceof RemoteCib;
   }
 
-  /** Makes edits, all or none. */
+  /** Applies edits atomically: all or none. */
   default void edit(Element... edits) throws AdminException {
     Element _ = change(Element.of("change").withChildren(Arrays.asList(edits)));
   }

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 /** A client for the daemons of one node. It connects on demand. */
 public final class ClusterClient implements AutoCloseable {
 
-  /** No agent takes longer; its own timeout ends it before. */
+  /** The longest wait for an agent. The agent's own timeout expires earlier. */
   private static final Duration LONGEST_AGENT = Duration.ofDays(1);
 
   /** How long a change waits for the nodes to agree on one CIB. */
@@ -70,7 +70,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Sets how long a change waits for a fencing. The caller is its author, and receives the reason.
+   * Sets how long changes wait for a fencing, and the caller: the author of the changes, who
+   * receives the reason of each wait.
    */
   public void holdChanges(Optional<Duration> timeout, Caller caller) {
     inPreview = caller.isInPreview();
@@ -88,7 +89,7 @@ public final class ClusterClient implements AutoCloseable {
     return request("cib", query.build());
   }
 
-  /** On a remote node each user has the rights of the node's name, also root. */
+  /** Sets whether this is a remote node, where even root has the rights of the node's name. */
   public ClusterClient onRemoteNode(boolean remote) {
     onRemoteNode = remote;
     return this;
@@ -131,7 +132,7 @@ public final class ClusterClient implements AutoCloseable {
   /**
    * Pauses the timeout of a resource's running operation until this client is closed.
    *
-   * @param ended runs when the operation has ended
+   * @param ended the callback for the end of the operation
    */
   Element pauseTimeout(String resource, Runnable ended) throws IpcException {
     String role = Files.exists(socket("executor")) ? "executor" : "remote";
@@ -140,8 +141,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Merges a fragment into a section, and again if a change of membership has left open whether
-   * that was done. So the fragment sets values and counts nothing up.
+   * Merges a fragment into a section, and repeats the merge if a change of membership has left its
+   * outcome unknown. So the fragment must not increment a value.
    */
   public Element modify(String section, Element fragment) throws AdminException {
     Element change =
@@ -157,7 +158,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** The whole CIB at each change, the present one first, until this client is closed. */
+  /** Reports the whole CIB now and after each change, until this client is closed. */
   public void watchCib(Consumer<Element> watcher, Runnable closed) throws AdminException {
     subscribe(
         "cib",
@@ -174,7 +175,7 @@ public final class ClusterClient implements AutoCloseable {
     subscribe("cib", Element.of("subscribe", "patches", "true"), _ -> changed.run(), closed);
   }
 
-  /** The result of each fencing operation that ends, until this client is closed. */
+  /** Reports the result of each fencing that ends, until this client is closed. */
   public void watchFencing(Consumer<Element> watcher) throws AdminException {
     subscribe(
         "fencer",
@@ -187,8 +188,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Sends a request to the fencer and waits as long as its agents take. The fencer ends each
-   * operation by the timeouts of the devices, which only it knows.
+   * Sends a request to the fencer and waits as long as the fence agents take. Only the fencer knows
+   * the timeouts of the devices, and it ends each operation by them.
    */
   public Element fencer(Element request) throws AdminException {
     try {
@@ -204,12 +205,11 @@ public final class ClusterClient implements AutoCloseable {
     return request("scheduler", Element.of("schedule", "now", now).plus(cib));
   }
 
-  /** Returns the fencer's history. */
   public Element fenceHistory() throws AdminException {
     return request("fencer", Element.of("fence-history"));
   }
 
-  /** Returns the fencings that still count. A fencer of an older release reports none. */
+  /** Returns the fencings that are still valid. A fencer of an older release reports none. */
   public Element fencingAges() throws AdminException {
     try {
       return client("fencer").request(Element.of("valid-fencings"));
@@ -226,7 +226,7 @@ public final class ClusterClient implements AutoCloseable {
     return request("attributes", Element.of("attributes"));
   }
 
-  /** The same, and without a value those whose deletion is remembered. */
+  /** All transient attributes. Recently deleted ones are listed too, without a value. */
   public Element attributesWithDeleted() throws AdminException {
     return request("attributes", Element.of("attributes", "deleted", "true"));
   }
@@ -236,19 +236,19 @@ public final class ClusterClient implements AutoCloseable {
     setAttribute(node, name, value, Publication.UNSAID);
   }
 
-  /** The same, with when it goes into the CIB. */
+  /** Sets a transient attribute. {@code publication} decides when it goes into the CIB. */
   public void setAttribute(String node, String name, String value, Publication publication)
       throws AdminException {
     Element update = Element.of("update", "node", node, "name", name, "value", value);
     update(publication.write(update.toBuilder()).build());
   }
 
-  /** Takes a node attribute away. */
+  /** Deletes a transient node attribute. */
   public void clearAttribute(String node, String name) throws AdminException {
     update(Element.of("update", "node", node, "name", name));
   }
 
-  /** While a node is being lost, nothing is delivered. That can outlast an agent's timeout. */
+  /** May only queue the update: a node's loss can delay delivery beyond an agent's timeout. */
   private void update(Element attribute) throws AdminException {
     try {
       if (!inPreview && queuesAttributes) {
@@ -261,7 +261,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Lets a change of an attribute end while it is still queued. */
+  /** Sets whether an update of an attribute returns as soon as it is queued. */
   public ClusterClient queuesAttributes(boolean queues) {
     queuesAttributes = queues;
     return this;
@@ -272,7 +272,7 @@ public final class ClusterClient implements AutoCloseable {
     return request("controller", Element.of("controller-state"));
   }
 
-  /** The same, but it waits while the engine misses a node that it has not dropped yet. */
+  /** The controller's state. Waits while a silent node is still in the engine's view. */
   public Element confirmedControllerState(Duration timeout) throws AdminException {
     try {
       return client("controller")
@@ -282,10 +282,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /**
-   * The members whose controller is missing. The CIB does not show that during their time to
-   * return.
-   */
+  /** The view's nodes without a controller. The CIB omits this during their time to return. */
   public List<String> missingControllers() {
     return nodesInView(node -> node.attribute("member", "").equals("false"));
   }
@@ -306,13 +303,12 @@ public final class ClusterClient implements AutoCloseable {
           .map(node -> node.attribute("name", ""))
           .toList();
     } catch (IpcException e) {
-      // This node's controller is away too, or the user may not ask. The rest of the status is
-      // known.
+      // This node's controller is down too, or the user may not ask. The status needs no more.
       return List.of();
     }
   }
 
-  /** Nodes that wanted to take part lately and are no members; only root may ask. */
+  /** The non-members that have recently tried to join. Only root may ask. */
   public ImmutableList<String> strangers() throws AdminException {
     return request("messaging", Element.of("messaging-state")).children("stranger").stream()
         .map(stranger -> stranger.attribute("name", ""))
@@ -338,7 +334,7 @@ public final class ClusterClient implements AutoCloseable {
     return request("controller", request);
   }
 
-  /** The condition of the node's replica of the store. One that hangs delays the caller little. */
+  /** The status of this node's store replica. The timeout is short, in case the replica hangs. */
   public Element storeStatus() throws AdminException {
     ClientOptions brief = options(STORE).withConnectTimeout(STORE_STATUS);
     try (IpcClient client = IpcClient.connect(brief, ClientListener.NONE)) {
@@ -353,7 +349,7 @@ public final class ClusterClient implements AutoCloseable {
     return store(request, options(STORE).requestTimeout());
   }
 
-  /** The same, for a request that takes long. */
+  /** Sends a request to the node's replica of the store, with a timeout of its own. */
   public Element store(Element request, Duration timeout) throws AdminException {
     try {
       return client(STORE).request(request, timeout);
@@ -370,12 +366,11 @@ public final class ClusterClient implements AutoCloseable {
     return request("supervisor", Element.of("supervisor-state"));
   }
 
-  /** The supervisor's own process. */
   public long supervisorPid() throws AdminException {
     return Long.parseLong(request("supervisor", Element.of("ping")).attribute("pid", "0"));
   }
 
-  /** Asks the node to stop in order. Returns as soon as the supervisor has accepted the request. */
+  /** Asks the node to stop cleanly. Returns as soon as the supervisor has accepted. */
   public void stopNode() throws AdminException {
     request("supervisor", Element.of("stop"));
   }
@@ -453,7 +448,7 @@ public final class ClusterClient implements AutoCloseable {
   private ClientOptions options(String role, String ownRole) {
     ClientOptions own = ClientOptions.of(socket(role), ownRole, Version.build());
     ClientOptions plain = user.map(own::onBehalfOf).orElse(own);
-    // On one machine it costs more than it saves, but the socket may be forwarded to another.
+    // Compression does not pay on one machine, but the socket may be forwarded to another.
     return Caller.ofProcess(COMPRESS).equals("yes") ? plain.withCompression() : plain;
   }
 

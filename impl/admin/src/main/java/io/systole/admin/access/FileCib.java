@@ -28,17 +28,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A CIB in a file of its own, with the same answers and the same rules of change as the cluster's.
- * It is written in place, since front ends read it by a descriptor that they have opened before.
+ * A CIB in a file, with the same answers and rules of change as the cluster's CIB. The file is
+ * written in place, since front ends read it through a descriptor that they have opened before.
  */
 public final class FileCib implements CibAccess {
 
   private final Path file;
   private final String user;
 
-  /**
-   * @param user whose rights count unless a request names one; empty for all rights
-   */
+  /** @param user the user whose rights count unless a request names one; empty for all rights */
   public FileCib(Path file, String user) {
     this.file = file;
     this.user = user;
@@ -106,8 +104,8 @@ public final class FileCib implements CibAccess {
   }
 
   /**
-   * Counts a change of the attributes of {@code <cib>} alone as an update, as Pacemaker does. A
-   * cluster cannot: it stores only what raises the epoch.
+   * Counts a change of only the attributes of {@code <cib>} as an update, not as a new epoch, as
+   * Pacemaker does. A cluster cannot do so, because it stores only changes that raise the epoch.
    */
   private static Element counted(Cib before, EditResult.Applied applied, Element change) {
     Cib after = applied.cib();
@@ -128,8 +126,8 @@ public final class FileCib implements CibAccess {
   }
 
   /**
-   * A running cluster keeps its own status when the whole CIB is replaced. A file has none of its
-   * own.
+   * Extends a replacement of the whole CIB to the status. A running cluster keeps its own status,
+   * but a file has none to keep.
    */
   private static Element withStatus(Element change) {
     Element.Builder all = change.toBuilder();

@@ -6,14 +6,14 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A fencing that ends when the other nodes know its result. */
+/** Fences a node, and waits until the other nodes know the result. */
 public final class KnownFencing {
 
   private KnownFencing() {}
 
   /**
-   * Has a node fenced. After a success it waits until the other nodes have received the result,
-   * which is when they have noticed the loss of the node.
+   * Requests a fencing. After a success, waits until the other nodes have received the result,
+   * which happens when they notice the loss of the node.
    */
   public static Element run(ClusterClient cluster, Element request) throws AdminException {
     BlockingQueue<String> known = new LinkedBlockingQueue<>();
@@ -27,7 +27,7 @@ public final class KnownFencing {
     }
   }
 
-  /** A success stays valid if the fencer ends or the wait times out. */
+  /** Waits for the fencing's event. The success stands if the fencer ends or time runs out. */
   private static void awaitId(BlockingQueue<String> known, String wanted) {
     long deadline = System.nanoTime() + ClusterClient.AGREEMENT.toNanos();
     try {

@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * The CIB of the running cluster.
  *
- * @param user whose rights count unless a request names one; empty for those of this process
+ * @param user the user whose rights count unless a request names one; empty for the process's user
  */
 public record LiveCib(ClusterClient cluster, String user, ChangeAdvice advice)
     implements CibAccess {
@@ -35,7 +35,7 @@ public record LiveCib(ClusterClient cluster, String user, ChangeAdvice advice)
         question, answer(cluster, user, asked).filter(reply -> !reply.children().isEmpty()));
   }
 
-  /** The same for a caller who has only a connection. */
+  /** The answer filtered by the user's access lists. Empty if no access list applies. */
   public static <R> Optional<R> askIfRestricted(
       ClusterClient cluster, String user, CibQuestion<R> question) throws AdminException {
     return user.isEmpty() && cluster.isRoot()
@@ -77,7 +77,7 @@ public record LiveCib(ClusterClient cluster, String user, ChangeAdvice advice)
   @Override
   public void setTransient(String node, String name, Optional<String> value) throws AdminException {
     if (!user.isEmpty()) {
-      // The attribute manager knows only the user of this process.
+      // The attribute manager knows only this process's user, so a dry run checks the rights.
       Element edit =
           CibFragments.transientAttribute(
               cluster.query(""), node, name, value.or(() -> Optional.of("")));

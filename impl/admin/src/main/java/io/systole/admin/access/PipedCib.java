@@ -11,7 +11,7 @@ import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
 
-/** A CIB that another command writes into this one. It can be read, and not changed. */
+/** A read-only CIB from standard input. */
 public final class PipedCib implements CibAccess {
 
   private final Cib cib;

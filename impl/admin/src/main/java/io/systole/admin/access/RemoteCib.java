@@ -33,7 +33,7 @@ import java.util.function.UnaryOperator;
  * change of several edits, so a change is sent as one patchset.
  */
 public record RemoteCib(UnaryOperator<String> environment) implements CibAccess {
-  /** How often other changes may come first. */
+  /** The most attempts at a change while concurrent changes make its patchset outdated. */
   private static final int MAX_TRIES = 20;
 
   private static final ImmutableMap<String, Kind> FAILURES =

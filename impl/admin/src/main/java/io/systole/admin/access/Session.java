@@ -37,9 +37,7 @@ public class Session implements AutoCloseable {
   private Optional<ProgressReporter> reporter = Optional.empty();
   private boolean awaitsAttributes;
 
-  /**
-   * @param file the node's configuration
-   */
+  /** @param file the node's configuration file */
   public Session(Path file, Caller caller) {
     this.file = file;
     this.caller = caller;
@@ -92,7 +90,7 @@ public class Session implements AutoCloseable {
     return shadow().isPresent() || !environment(CibAccess.FILE_VARIABLE).isEmpty();
   }
 
-  /** The variable that names another CIB than that of this node's cluster, if one is set. */
+  /** The variable that selects a CIB other than that of this node's cluster, if one is set. */
   public Optional<String> redirection() {
     return Stream.of(ShadowCopy.NAME_VARIABLE, CibAccess.FILE_VARIABLE, CibAccess.PORT_VARIABLE)
         .filter(variable -> !environment(variable).isEmpty())
@@ -185,8 +183,8 @@ public class Session implements AutoCloseable {
   }
 
   /**
-   * Whether the user has fewer rights than this process. Such a session must not use the process's
-   * rights to read private files or to reach other machines.
+   * Whether the user has fewer rights than this process. If so, the session must not use the
+   * process's rights to read private files or to reach other machines.
    */
   public boolean actsForAnother() {
     return user()
@@ -217,8 +215,8 @@ public class Session implements AutoCloseable {
   }
 
   /**
-   * The nodes whose engines answer now. The CIB may be behind, because it takes no change while a
-   * fencing is due.
+   * The nodes whose engines answer now. The CIB may be outdated, because it accepts no change while
+   * a fencing is due.
    */
   public List<String> reachableNodes() throws AdminException {
     return cluster().controllerState().children("node").stream()
@@ -226,7 +224,7 @@ public class Session implements AutoCloseable {
         .toList();
   }
 
-  /** Waits for a state of the cluster, and returns the CIB that has it. */
+  /** Waits for a state of the cluster, and returns the first CIB that shows the state. */
   public Element await(Wait wait) throws AdminException {
     try (ClusterClient client = cluster()) {
       return wait.on(client, reporter.isPresent() ? reporter.get().observer(this) : _ -> {});
@@ -265,8 +263,8 @@ public class Session implements AutoCloseable {
   }
 
   /**
-   * Waits until transient attributes are set, even if the caller is an agent. By default an agent
-   * only queues them.
+   * Makes this session wait until transient attributes are set, even if the caller is an agent. By
+   * default an agent's updates are only queued.
    */
   public void awaitAttributes() {
     awaitsAttributes = true;

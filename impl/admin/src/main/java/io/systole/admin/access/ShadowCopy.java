@@ -16,22 +16,22 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A copy of the CIB in a file, on which commands work in place of the cluster's while the variable
- * {@code CIB_shadow} names it.
+ * A copy of the CIB in a file. Commands work on the copy instead of the cluster's CIB while the
+ * variable {@code CIB_shadow} names it.
  *
- * @param name as in {@code CIB_shadow}
+ * @param name the copy's name, as in {@code CIB_shadow}
  */
 public record ShadowCopy(String name, Path file) {
 
-  /** Names the copy to work on. */
+  /** The variable that names the copy to work on. */
   public static final String NAME_VARIABLE = "CIB_shadow";
 
-  /** Names the folder of the copies. */
+  /** The variable that names the folder of the copies. */
   private static final String FOLDER_VARIABLE = "CIB_shadow_dir";
 
   private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]*";
 
-  /** The copy of that name, there or not. */
+  /** The copy with the given name. Its file need not exist. */
   public static ShadowCopy named(UnaryOperator<String> environment, String name)
       throws AdminException {
     if (!name.matches(NAME)) {
@@ -49,7 +49,7 @@ public record ShadowCopy(String name, Path file) {
     return name.isEmpty() ? Optional.empty() : Optional.of(named(environment, name));
   }
 
-  /** Front ends look for an administrator's copies beside the CIB. One at home stays there. */
+  /** Front ends expect an administrator's copy beside the CIB. A copy in HOME stays there. */
   private static Path place(UnaryOperator<String> environment, String file) {
     String folder = environment.apply(FOLDER_VARIABLE);
     if (!folder.isEmpty()) {
@@ -66,7 +66,6 @@ public record ShadowCopy(String name, Path file) {
     return Files.exists(file);
   }
 
-  /** The CIB in it. */
   public Element read() throws AdminException {
     if (!exists()) {
       throw new AdminException(
@@ -84,7 +83,7 @@ public record ShadowCopy(String name, Path file) {
     }
   }
 
-  /** Puts a CIB into it, readable by this user and group alone, whole or not at all. */
+  /** Writes a CIB to the copy atomically. Only this user and group can read a new file. */
   public void write(Element cib) throws AdminException {
     Path folder = file.toAbsolutePath().getParent();
     if (folder == null) {
@@ -105,7 +104,7 @@ public record ShadowCopy(String name, Path file) {
     }
   }
 
-  /** Removes it; it is no error if it is not there. */
+  /** Deletes the copy's file, if it exists. */
   public void delete() throws AdminException {
     try {
       Files.deleteIfExists(file);

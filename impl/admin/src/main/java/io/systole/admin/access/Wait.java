@@ -6,10 +6,10 @@ import io.systole.xml.Element;
 /** A wait for a state of the cluster. {@link Session#await} runs it. */
 public interface Wait {
 
-  /** Returns the first CIB that has the state. */
+  /** Waits, and returns the first CIB that shows the wanted state. */
   Element on(ClusterClient cluster, Observer observer) throws AdminException;
 
-  /** Sees each CIB in which work is left, and the last one again each second. */
+  /** Receives each CIB in which work is left, and the latest CIB again every second. */
   @FunctionalInterface
   interface Observer {
     void see(Element cib) throws AdminException;

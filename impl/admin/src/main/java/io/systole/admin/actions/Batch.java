@@ -18,11 +18,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Several edits as one change of the configuration. Each edit sees the result of those before it.
- * Only the sum is verified, and the cluster never plans for a state in between. If an edit deletes
- * a resource that runs, that resource is stopped before the change.
+ * Several edits as one change of the configuration. Each edit sees the result of the earlier edits.
+ * Only the final result is verified, and the cluster never plans for a state in between. If an edit
+ * deletes a resource that runs, that resource is stopped before the change.
  *
- * @param limit of the wait for that stop
+ * @param limit the longest wait for a resource to stop
  */
 public record Batch(List<Action<?>> edits, Duration limit) implements Action<CibVersion> {
   public static final int MAX_EDITS = 50;
@@ -87,14 +87,14 @@ public record Batch(List<Action<?>> edits, Duration limit) implements Action<Cib
     return new Sum(cib, stopsFirst);
   }
 
-  /** The services that would work without a change, and not with it. */
+  /** The services that work with the CIB {@code before}, but not with {@code after}. */
   private static List<String> lost(Element before, Element after) {
     long now = SavedCib.now(before);
     return Services.lost(
         Course.of(before, now, Origin.LIVE).rest(), Course.of(after, now, Origin.LIVE).rest());
   }
 
-  /** A node can be lost during the stop, such as the destination of a move. */
+  /** Fails if more services are lost than previewed. A node can fail during the stop. */
   private static void requireNoFurtherLoss(List<String> previewed, List<String> now)
       throws AdminException {
     List<String> further = now.stream().filter(id -> !previewed.contains(id)).toList();

@@ -34,8 +34,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Forgets failures. The cluster probes a resource whose history is gone before it does anything
- * else with it.
+ * Clears the failures of resources. The cluster probes a resource whose history is gone before any
+ * other operation on that resource.
  */
 public final class Cleanup {
 
@@ -46,7 +46,7 @@ public final class Cleanup {
   /**
    * The extent of a clean-up.
    *
-   * @param attributes how many fail counts and times of failures were removed
+   * @param attributes the number of fail counts and failure times that were removed
    */
   public record Cleaned(List<String> resources, List<String> nodes, int attributes) {
 
@@ -60,7 +60,7 @@ public final class Cleanup {
 
   private final ClusterState cluster;
 
-  /** The ids under which histories and fail counts have the resources that are meant. */
+  /** The ids of the selected resources, as histories and fail counts spell them. */
   private final Set<String> ids = new TreeSet<>();
 
   /** Removed resources that still run. Their failures are counted, but not cleaned up. */
@@ -69,7 +69,7 @@ public final class Cleanup {
   private final Optional<String> operation;
 
   /**
-   * @param operation as in {@link FailCountKey#operation}; empty for all
+   * @param operation the operation to clean up, as in {@link FailCountKey#operation}; empty for all
    */
   public Cleanup(ClusterState cluster, List<Resource> meant, Optional<String> operation) {
     this.cluster = cluster;
@@ -86,7 +86,7 @@ public final class Cleanup {
     return of(Optional.of(resource), node);
   }
 
-  /** The same for one resource, or for all. */
+  /** Cleans up one resource or all resources, on one node or on all nodes. */
   public static Action<Cleaned> of(Optional<String> resource, Optional<String> node) {
     return target -> {
       Cleanup cleanup = forAction(target, resource);
@@ -95,8 +95,8 @@ public final class Cleanup {
   }
 
   /**
-   * Cleans up, and also probes the resources that have not failed. Its preview assumes that the
-   * probes find those as they are recorded.
+   * Cleans up, and also probes the resources that have not failed. The preview assumes that the
+   * probes confirm the recorded states.
    */
   public static Action<Cleaned> refresh(Optional<String> resource, Optional<String> node) {
     return target -> {
@@ -143,7 +143,7 @@ public final class Cleanup {
         : List.of(Running.node(cluster, node.get()));
   }
 
-  /** Whether a node has to be fenced depends on options that may be hidden from the user. */
+  /** The online nodes that need no fencing. That depends on options the user may not see. */
   private static List<Node> soundNodes(Target target, ClusterState cluster) throws AdminException {
     Optional<ClusterStatus> real =
         target.session().cib().askIfRestricted(new ClusterStatus.Summary());
@@ -160,7 +160,7 @@ public final class Cleanup {
     return sound;
   }
 
-  /** The sum of the fail counts that are meant. */
+  /** The sum of the selected fail counts on a node. */
   public int count(Node node) {
     return node.attributes().entrySet().stream()
         .filter(pair ->
@@ -172,9 +172,9 @@ public final class Cleanup {
   }
 
   /**
-   * Cleans up on one node, or on all that are online. The histories go first, on all nodes
+   * Cleans up on one node, or on all online nodes. The histories are removed first, on all nodes
    * together. Otherwise the cluster could start a resource before it has probed the node where
-   * somebody has started it by hand.
+   * somebody has started the resource by hand.
    *
    * @param refresh whether resources that have not failed are probed too
    */
@@ -213,7 +213,7 @@ public final class Cleanup {
     return extent(nodes);
   }
 
-  /** The edits that remove histories, by their resources. */
+  /** The edits that remove histories, by resource id. */
   private ListMultimap<String, Element> removals(List<Node> nodes, boolean refresh)
       throws AdminException {
     ListMultimap<String, Element> removals = MultimapBuilder.treeKeys().arrayListValues().build();
@@ -242,7 +242,7 @@ public final class Cleanup {
         .toList();
   }
 
-  /** The fail counts and times of failures that are meant, each with its resource. */
+  /** The selected fail counts and failure times: from attribute name to resource id. */
   private Map<String, String> failureAttributes(Node node) {
     Map<String, String> found = new LinkedHashMap<>();
     for (String name : node.attributes().keySet()) {
@@ -254,7 +254,7 @@ public final class Cleanup {
     return found;
   }
 
-  /** A failed probe has no fail count. */
+  /** Whether a history has a selected failure. A failed probe has no fail count to show it. */
   private boolean hasFailed(Element history) {
     return history.children("lrm_rsc_op").stream()
         .map(HistoryEntry::of)
@@ -269,7 +269,7 @@ public final class Cleanup {
     return isOf(ids, key);
   }
 
-  /** Older versions of Pacemaker name an instance also for an anonymous clone. */
+  /** Older Pacemaker versions add an instance number to the key even for an anonymous clone. */
   private boolean isOf(Set<String> resources, FailCountKey key) {
     String anonymous = key.resource().replaceFirst(":\\d+$", "");
     return (resources.contains(key.resource()) || resources.contains(anonymous))

@@ -21,7 +21,7 @@ public final class FailureControl {
 
   private FailureControl() {}
 
-  /** Returns the end of the pause. The term has a length. */
+  /** Pauses the monitors, and returns the end of the pause. {@code term} must have a length. */
   public static Action<String> pauseMonitors(String id, ResourceControl.Term term) {
     String end = term.end().orElseThrow();
     return target -> {
@@ -43,7 +43,7 @@ public final class FailureControl {
     return ResourceControl.setMeta(id, UNTIL, "");
   }
 
-  /** Removes the holds of a clone, and returns their nodes. A member stands for its clone. */
+  /** Removes the holds of a clone, given its id or a member's, and returns their nodes. */
   public static Action<List<String>> release(String id, Optional<String> node) {
     return target -> {
       ClusterState cluster = Services.present(target.cib());

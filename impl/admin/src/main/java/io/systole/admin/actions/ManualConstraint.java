@@ -13,18 +13,18 @@ import java.util.Optional;
 /**
  * A location constraint that a move or a ban leaves, with the ids that Pacemaker gives it.
  *
- * @param promoted whether it is about the promoted role alone
- * @param until when it ceases to hold, as a date of a rule
+ * @param promoted whether the constraint applies only to the promoted role
+ * @param until the time at which the constraint expires, in the date format of rules
  */
 public record ManualConstraint(
     boolean ban, String resource, String node, boolean promoted, Optional<String> until) {
 
-  /** One for all roles that holds until it is cleared. */
+  /** A constraint for all roles that holds until it is cleared. */
   public static ManualConstraint lasting(boolean ban, String resource, String node) {
     return new ManualConstraint(ban, resource, node, false, Optional.empty());
   }
 
-  /** A moment as the end of a constraint. */
+  /** Formats a time as the expiry date of a constraint. */
   public static String end(Instant moment) {
     return DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss'Z'", Locale.ROOT)
         .format(moment.atOffset(ZoneOffset.UTC));
@@ -34,7 +34,7 @@ public record ManualConstraint(
     return ban ? "cli-ban-" + resource + "-on-" + node : "cli-prefer-" + resource;
   }
 
-  /** Puts it in the place of one with its id. A move ends a ban on its node first. */
+  /** Creates or replaces this constraint. A move first removes the ban on its target node. */
   public void make(CibAccess access, Element cib) throws AdminException {
     String opposed = lasting(true, resource, node).id();
     if (!ban && isThere(cib, opposed)) {
@@ -42,7 +42,7 @@ public record ManualConstraint(
     }
     boolean replaces = isThere(cib, id());
     if (replaces && !ban && !access.isLive()) {
-      // Pacemaker makes two changes of it. A running cluster would act on the first one.
+      // Pacemaker deletes and creates in two changes. A running cluster would act on the first.
       access.edit(removal(id()));
       replaces = false;
     }

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The promotion scores of one primitive on the two nodes of a switchover. Some agents give a score
- * once and never change it. The role would return to the node that has the higher one.
+ * The promotion scores of one primitive on the two nodes of a switchover. Some agents set a score
+ * once and never change it, so the role would return to the node with the higher score.
  *
  * @param fromAttribute the name of the score on the node that gives the role up
  */
@@ -31,13 +31,13 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
   /** One node attribute with its new value. */
   private record Write(Node node, String name, String value) {
 
-    /** The value stays as lasting as it was. */
+    /** Whether the attribute lasts only until reboot. The new value keeps that lifetime. */
     boolean isTransient(Element cib) {
       return CibFragments.isSetUntilReboot(cib, node.id(), name);
     }
   }
 
-  /** Those of each primitive of two instances of a clone. */
+  /** The scores of each pair of corresponding primitives in two instances of a clone. */
   static List<PromotionScores> of(Resource old, Resource young) {
     Node from = Running.nodes(old).getFirst();
     Node to = Running.nodes(young).getFirst();
@@ -51,8 +51,8 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
   }
 
   /**
-   * The edits after which the node that has got the role has the higher scores. There are none if
-   * that is so already.
+   * The edits that swap the scores so that the newly promoted node has the higher ones. Empty if it
+   * has them already.
    */
   static List<Element> exchange(Element cib, List<PromotionScores> all) throws AdminException {
     List<Element> edits = new ArrayList<>();
@@ -72,7 +72,7 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
     return edits;
   }
 
-  /** Makes that exchange in a cluster, and returns whether one was needed. */
+  /** Swaps the scores in a running cluster, and returns whether a swap was needed. */
   static boolean exchangeIn(CibAccess access, List<PromotionScores> all) throws AdminException {
     Element cib = access.query("");
     List<Write> writes = writes(cib, all);

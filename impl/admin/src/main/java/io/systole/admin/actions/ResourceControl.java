@@ -33,20 +33,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The small actions on one resource. They need no more rights than those to what they write. */
+/** Simple actions on one resource. The caller needs rights only to the parts that they write. */
 public final class ResourceControl {
 
   /**
    * A constraint that a move or ban has made.
    *
-   * @param explanation why the resource will be where it will be
+   * @param explanation the reasons for the resource's new placement
    */
   public record Placed(String constraint, List<String> explanation) {}
 
   /**
    * How long a move or ban holds.
    *
-   * @param length empty if it holds until it is cleared
+   * @param length the duration; empty if the move or ban holds until it is cleared
    */
   public record Term(Instant now, Optional<Duration> length) {
 
@@ -169,7 +169,7 @@ public final class ResourceControl {
     };
   }
 
-  /** Removes those constraints of moves and bans that are meant, and returns their ids. */
+  /** Removes the move and ban constraints that match {@code meant}, and returns their ids. */
   public static List<String> clear(CibAccess access, Element cib, Predicate<Element> meant)
       throws AdminException {
     List<String> ids =

@@ -27,15 +27,15 @@ import java.util.stream.Stream;
 /**
  * Stops a resource and lets it start again.
  *
- * @param node of a clone, only the instance there is restarted
- * @param limit of the stop, and again of the start
+ * @param node for a clone, the node whose instance alone is restarted
+ * @param limit the longest wait for the stop, and again for the start
  * @param progress receives a line before each wait
  */
 public record Restart(
     String resource, Optional<String> node, Duration limit, Consumer<String> progress)
     implements Action<String> {
 
-  /** Returns the id of the restarted resource: that of the clone, if whole instances restart. */
+  /** Returns the id of the restarted resource, or the clone's id if whole instances restart. */
   @Override
   public String perform(Target target) throws AdminException {
     if (!target.access().isLive()) {

@@ -14,14 +14,14 @@ import io.systole.xml.Element;
 import java.util.List;
 
 /**
- * Goes back to a configuration of this node's history, or takes back one change. The version rises,
- * and the status and the parts that programs keep stay.
+ * Restores a configuration from this node's history, or undoes one change. The version rises. The
+ * status and the parts that programs maintain stay as they are.
  *
- * @param only whether the change with that number is taken back, and all others stay
+ * @param only whether only the change {@code number} is undone, and all other changes stay
  */
 public record Revert(String number, boolean only) implements Action<Revert.Reverted> {
 
-  /** The version afterwards, and whether it is a new one. */
+  /** The CIB version after the revert, and whether the configuration has changed. */
   public record Reverted(CibVersion version, boolean changed) {}
 
   @Override
@@ -40,7 +40,7 @@ public record Revert(String number, boolean only) implements Action<Revert.Rever
     for (String part : List.of("admin_epoch", "epoch", "num_updates")) {
       then = then.with(part, now.attribute(part, "0"));
     }
-    // Going back by hand settles a pending revert.
+    // A manual revert cancels a pending automatic revert.
     CibVersion version =
         target.applyIfUnchanged(List.of(new CibEdit.Replace("", then), PendingRevert.removal()));
     return new Reverted(

@@ -32,10 +32,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Stops resources before an edit takes their ids out of the configuration. Afterwards the cluster
- * would stop them without their order constraints.
+ * Stops resources before an edit removes their ids from the configuration. After the edit, the
+ * cluster would stop them without their ordering constraints.
  *
- * @param force whether the edit is made at once, also if they are unmanaged or cannot stop
+ * @param force whether the edit is made at once, even if the resources are unmanaged or cannot stop
  */
 public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
     implements Action<CibVersion> {
@@ -55,13 +55,11 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
   /**
    * How the resources are stopped.
    *
-   * @param deletes whether they go for good, and do not get another id
+   * @param deletes whether the resources are deleted, not renamed
    */
   record Manner(boolean force, boolean deletes, Duration limit) {}
 
-  /**
-   * @param atOnce makes the edit if nothing has to stop
-   */
+  /** @param atOnce the action that makes the edit if nothing has to stop */
   static CibVersion perform(
       Target target, ChangeStep.Rewrite edit, Action<CibVersion> atOnce, Manner manner)
       throws AdminException {
@@ -104,7 +102,7 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
     return true;
   }
 
-  /** A start that waits for a running operation may begin at any moment, so it counts too. */
+  /** The primitives to stop: active ones, and those with a running or planned operation. */
   static List<Resource> toStop(ClusterState cluster, Set<String> ids) {
     Set<String> busy =
         !ids.isEmpty() && RunningOperations.any(cluster.cib())
@@ -118,12 +116,10 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
         .toList();
   }
 
-  /** The primitives that go, and those of them that have to stop. */
+  /** The primitives that the edit removes ({@code gone}), and the active ones among them. */
   private record Going(ClusterState cluster, List<Resource> active, Set<String> gone) {}
 
-  /**
-   * Stops the primitives that go, and as little else as possible. Returns the ids that it has used.
-   */
+  /** Stops the removed primitives, and as little else as possible. Returns the stopped ids. */
   private static Set<String> stop(Draft draft, Going going, Manner manner) throws AdminException {
     ClusterState cluster = going.cluster();
     Set<String> gone = going.gone();
@@ -137,7 +133,7 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
               && (Running.primitives(top).allMatch(one -> gone.contains(one.configId()))
                   || (top.isBundle() && !resource.inReplica()));
       String id = whole ? top.id() : resource.configId();
-      // The connection to a guest is not configured. It stops with its guest.
+      // A guest node's connection is not in the configuration. It stops with its guest.
       if (stopped.contains(id) || CibFragments.path(cluster.cib(), id).isEmpty()) {
         continue;
       }
@@ -156,8 +152,8 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
   }
 
   /**
-   * The last members of a resource's group, if only they go and an ordering names the group or its
-   * clone.
+   * The last members of a resource's group, if the edit removes only these members and an ordering
+   * waits for the group or its clone. Otherwise empty.
    */
   private static List<String> awaitedTail(ClusterState cluster, Resource member, Set<String> gone) {
     Resource group = member.parent();

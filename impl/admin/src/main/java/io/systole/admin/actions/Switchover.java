@@ -26,8 +26,8 @@ import java.util.Optional;
 /**
  * Moves the promoted role of a clone to a running replica, and leaves no constraint behind.
  *
- * @param node empty for the replica with the best promotion score
- * @param limit of each wait
+ * @param node the node to promote; empty for the replica with the best promotion score
+ * @param limit the timeout of each wait
  */
 public record Switchover(String resource, Optional<String> node, Duration limit)
     implements Action<SwitchoverRoute> {
@@ -96,7 +96,7 @@ public record Switchover(String resource, Optional<String> node, Duration limit)
     return route;
   }
 
-  /** Some agents leave the former primary stopped, for the administrator to check. */
+  /** Reports new failures. Some agents leave the former primary stopped for a manual check. */
   private static void reportFailures(Session session, ClusterState before, String id)
       throws AdminException {
     Expectation clone = new Expectation(ImmutableSet.of(id), ImmutableList.of());

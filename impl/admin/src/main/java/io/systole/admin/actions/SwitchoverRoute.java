@@ -33,16 +33,16 @@ import java.util.Set;
 /**
  * The nodes between which the promoted role of a clone can move.
  *
- * @param from equal to {@code to} if that node has the role already
+ * @param from the node that gives up the role; equal to {@code to} if the role is there already
  * @param barred the nodes on which no instance may be promoted during the switchover
  */
 public record SwitchoverRoute(
     String cloneId, String from, String to, List<String> barred, List<PromotionScores> scores) {
 
   /**
-   * Fails with the reason if the role cannot move, or would not stay.
+   * Finds the route. Fails with the reason if the role cannot move, or would not stay.
    *
-   * @param node empty for the best replica
+   * @param node the node to promote; empty for the best replica
    */
   public static SwitchoverRoute find(CibView view, String resource, Optional<String> node)
       throws AdminException {
@@ -209,7 +209,7 @@ public record SwitchoverRoute(
     };
   }
 
-  /** Simulates the switchover, with the scores as they are in the end. */
+  /** Simulates the switchover, with the promotion scores already swapped. */
   private void rehearse(Element cib, long now) throws AdminException {
     Element scored =
         CibView.of(cib)

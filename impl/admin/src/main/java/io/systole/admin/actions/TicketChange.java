@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Changes the state of a ticket at this site. It returns the ticket's id.
+ * Changes the state of a ticket at this site. The result is the ticket's id.
  *
- * @param force whether a ticket passes that no constraint names, or that booth manages
+ * @param force whether to accept a ticket that no constraint names, or that booth manages
  */
 public record TicketChange(Verb verb, String id, boolean force) implements Action<String> {
 
@@ -37,7 +37,7 @@ public record TicketChange(Verb verb, String id, boolean force) implements Actio
       return Ascii.toLowerCase(name());
     }
 
-    /** Whether it decides which site has the ticket. */
+    /** Whether this change decides which site has the ticket. */
     public boolean movesTicket() {
       return attribute.equals(Tickets.GRANTED);
     }

@@ -1,4 +1,4 @@
-/** Changes of a cluster. */
+/** Actions that control resources and tickets: move, restart, clean up, revert and others. */
 @NullMarked
 package io.systole.admin.actions;
 

@@ -7,7 +7,7 @@ import io.systole.xml.Element;
 /** Sends the warnings about an accepted change to its caller. */
 public record ChangeAdvice(Caller caller, AgentCatalog agents) {
 
-  /** Whether a change can cause a warning. Only then the CIB is read before and after it. */
+  /** Whether a change can cause a warning. Only then is the CIB read before and after it. */
   public boolean concerns(Element change) {
     return caller.takesAdvice() || MaintenanceEnd.isPossible(change);
   }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class ChangeWarnings {
   private ChangeWarnings() {}
 
-  /** The warnings that the change has added. */
+  /** The warnings that apply to the CIB {@code after} a change, but not {@code before} it. */
   public static List<String> of(AgentCatalog agents, Element before, Element after) {
     Set<String> warnings = new LinkedHashSet<>(ofVerify(after));
     ofVerify(before).forEach(warnings::remove);

@@ -14,16 +14,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Warns if a change hands resources back to the cluster, and the cluster does not leave them so.
- */
+/** Warns if a change makes resources managed again, and the cluster will then act on them. */
 public final class MaintenanceEnd {
 
   private static final int MAX_LINES = 20;
 
   private MaintenanceEnd() {}
 
-  /** Whether a change names an option that ends maintenance. Other changes need no plan. */
+  /** Whether a change names an option that can end maintenance. Other changes need no plan. */
   public static boolean isPossible(Element change) {
     return change
         .descendants()
@@ -31,16 +29,14 @@ public final class MaintenanceEnd {
         .anyMatch(name -> name.contains("maintenance") || name.contains("is-managed"));
   }
 
-  /**
-   * The lines of the warning; none if no resource is managed again, or if nothing is to be done.
-   */
+  /** The warning's lines. Empty if no resource is managed again, or if the plan is empty. */
   public static List<String> warning(Element before, Element after) {
     ClusterState was = Services.present(before);
     Set<String> unmanaged = unmanaged(was);
     if (unmanaged.isEmpty()) {
       return List.of();
     }
-    // The status is the one from before: the cluster may have begun to act by now.
+    // Use the status from before the change: the cluster may have begun to act by now.
     Element handedBack =
         after
             .withoutChildren(child -> child.is("status"))

@@ -28,10 +28,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** The agents of this machine, by the names that people type. */
+/** Finds and describes the agents that are installed on this machine. */
 public final class AgentCatalog {
 
-  /** Reads the node's settings, which only some questions need. */
+  /** Reads the node's agent settings on demand. Only some questions need them. */
   @FunctionalInterface
   public interface Settings {
     AgentSettings read() throws AdminException;
@@ -50,7 +50,7 @@ public final class AgentCatalog {
     this.settings = settings;
   }
 
-  /** Reads {@code CLASS[:PROVIDER]:TYPE}. The name of a unit may have colons of its own. */
+  /** Parses {@code CLASS[:PROVIDER]:TYPE}. The name of a systemd unit may contain colons. */
   public static AgentName parse(String text) throws AdminException {
     int count = text.startsWith("ocf:") ? 3 : 2;
     List<String> parts = Splitter.on(':').omitEmptyStrings().limit(count).splitToList(text);
@@ -93,7 +93,7 @@ public final class AgentCatalog {
     return found;
   }
 
-  /** The agent of a full name, or the only one of a type in any case. */
+  /** Finds an agent by its full name, or by a type that only one agent has, ignoring case. */
   public AgentName find(String text) throws AdminException {
     if (text.contains(":")) {
       return parse(text);

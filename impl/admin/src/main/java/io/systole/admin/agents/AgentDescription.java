@@ -8,7 +8,7 @@ import io.systole.kernel.AgentName;
 /**
  * An agent with its parameters and actions.
  *
- * @param agent its full name
+ * @param agent the agent's full name
  * @param required the parameters that a new resource must have
  */
 public record AgentDescription(

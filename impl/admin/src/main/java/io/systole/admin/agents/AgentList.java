@@ -16,7 +16,7 @@ public record AgentList(ImmutableList<String> agents) {
   /**
    * Finds agents.
    *
-   * @param search a class, or a part of a name in any case; the empty string for all
+   * @param search a class, or a part of a name, ignoring case; the empty string for all
    */
   public static AgentList of(AgentCatalog catalog, String search) throws AdminException {
     String text = Ascii.toLowerCase(search);

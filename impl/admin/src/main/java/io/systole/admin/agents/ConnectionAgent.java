@@ -3,7 +3,7 @@ package io.systole.admin.agents;
 import io.systole.agents.AgentMetadata;
 import io.systole.xml.XmlException;
 
-/** Describes {@code ocf:pacemaker:remote}. The executor implements it, so no package has to. */
+/** The metadata of {@code ocf:pacemaker:remote}, which is built into the executor. */
 public final class ConnectionAgent {
 
   /** The answer to the action {@code meta-data}. */

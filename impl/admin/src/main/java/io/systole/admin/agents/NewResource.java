@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A resource as its agent advises it. */
+/** The required parameters and default operations of a new resource, from its agent's metadata. */
 public record NewResource(String id, AgentName agent, AgentMetadata metadata) {
   private static final ImmutableSet<String> TIMED =
       ImmutableSet.of("start", "stop", "promote", "demote", "notify", "migrate_to", "migrate_from");
   private static final String INTERVAL = "60s";
 
   /**
-   * The parameters without which the agent cannot work. Of a fence agent none are known: it
-   * requires those that the fencer sets, and both the old and the new name of others.
+   * The parameters without which the agent cannot work. Empty for a fence agent: its metadata also
+   * requires parameters that the fencer sets, and both the old and the new name of others.
    */
   public List<String> required() {
     return metadata.parameters().stream()
@@ -32,7 +32,7 @@ public record NewResource(String id, AgentName agent, AgentMetadata metadata) {
         || (agent.isFenceDevice() ? name.startsWith("pcmk_") : name.startsWith("trace_"));
   }
 
-  /** Its {@code <operations>}: a monitor, and the timeouts of the agent's metadata. */
+  /** The resource's {@code <operations>}: a monitor, and the timeouts that the agent advises. */
   public Element operations(boolean promotable) {
     Element.Builder operations = Element.builder("operations");
     String interval =
@@ -50,7 +50,7 @@ public record NewResource(String id, AgentName agent, AgentMetadata metadata) {
     return operations.build();
   }
 
-  /** The monitor of the promoted role. Its interval has to differ from that of the other one. */
+  /** The monitor of the promoted role. Its interval must differ from {@code otherInterval}. */
   public Element promotedMonitor(String otherInterval) {
     return operation("monitor", otherInterval.matches("9s?") ? "8s" : "9s")
         .with("id", id + "-monitor-promoted")

@@ -12,15 +12,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where in the CIB an option or attribute is at home.
+ * The place in the CIB where an option or attribute is stored.
  *
- * @param scope as Pacemaker calls it
- * @param node whose attribute it is; empty for an option of the cluster
+ * @param scope Pacemaker's name of the section, such as {@code crm_config} or {@code nodes}
+ * @param node the name of the attribute's node; empty for an option of the cluster
  * @param nodeId the node's id
- * @param sets the name of the sets
- * @param standardSet the id of the set that is made where there is none
- * @param holder the element that the sets stand in; empty if it is not there
- * @param onlySet the id of the one set that is meant; empty for any
+ * @param sets the element name of the attribute sets
+ * @param standardSet the id of the set that is created if there is none
+ * @param holder the parent element of the sets; empty if it does not exist
+ * @param onlySet the id of the only set to use; empty for any set
  */
 public record AttributeHome(
     String scope,
@@ -33,7 +33,7 @@ public record AttributeHome(
 
   private static final String STATUS = "status";
 
-  /** The home of cluster options or defaults; empty if the section has neither. */
+  /** The place of cluster options or defaults; empty if the scope holds neither. */
   public static Optional<AttributeHome> ofCluster(Element cib, String scope, String only) {
     Optional<Element> holder = cib.at("configuration", scope);
     return switch (scope) {
@@ -49,7 +49,7 @@ public record AttributeHome(
     };
   }
 
-  /** The home of a node's permanent attributes. */
+  /** The place of a node's permanent attributes. */
   public static AttributeHome ofNode(Element node, boolean utilization, String only) {
     return new AttributeHome(
         "nodes",
@@ -61,7 +61,7 @@ public record AttributeHome(
         only);
   }
 
-  /** The home of the attributes that a node has until it leaves. */
+  /** The place of a node's transient attributes. */
   public static AttributeHome ofStatus(
       Element cib, Element node, boolean utilization, String only) {
     return new AttributeHome(
@@ -74,22 +74,22 @@ public record AttributeHome(
         only);
   }
 
-  /** Whether it is forgotten when the node leaves: the attribute manager has it then. */
+  /** Whether the values are lost when the node leaves. The attribute manager keeps those. */
   public boolean isTransient() {
     return scope.equals(STATUS);
   }
 
-  /** The name under which the attribute manager has a pair of this home. */
+  /** The name under which the attribute manager stores the attribute {@code name}. */
   public String transientName(String name) {
     return sets.equals("utilization") ? UtilizationAttributes.attribute(name) : name;
   }
 
-  /** The lasting pairs that are meant, in the order of the document. */
+  /** The pairs that match {@code meant}, in document order, without temporary changes. */
   public ImmutableList<Element> pairs(Predicate<Element> meant) {
     return pairs(set -> !TemporaryChanges.isTemporary(set), meant);
   }
 
-  /** The same, but the pair of a temporary change stands for all others of its name. */
+  /** The matching pairs now in effect: a temporary pair hides all others of its name. */
   public ImmutableList<Element> presentPairs(Predicate<Element> meant) {
     ImmutableList<Element> temporary = pairs(TemporaryChanges::isTemporary, meant);
     List<Optional<String>> names = temporary.stream().map(pair -> pair.attribute("name")).toList();
@@ -108,9 +108,9 @@ public record AttributeHome(
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The edit that makes a pair, with the set that it stands in. */
+  /** The edit that creates a name-value pair, and its set if necessary. */
   public Element creation(@Nullable String id, String name, String value) {
-    // In a set with a rule it would hold only at times.
+    // In a set with a rule, the pair would apply only while the rule matches.
     String first =
         holder.stream()
             .flatMap(h -> h.children(sets).stream())

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The tickets of a CIB: those that it stores a state of, and those that constraints name. */
+/** The tickets of a CIB: those with a stored state, and those that constraints name. */
 public record Tickets(Element cib) {
 
   /** The element in which the state of a ticket is stored. */
@@ -40,7 +40,6 @@ public record Tickets(Element cib) {
     return all().stream().filter(ticket -> ticket.id().equals(id)).findFirst();
   }
 
-  /** Returns the stored state of a ticket. */
   public Optional<Element> stored(String id) {
     return states().stream().filter(state -> state.id().equals(id)).findFirst();
   }
@@ -51,7 +50,7 @@ public record Tickets(Element cib) {
         .orElse(ImmutableList.of());
   }
 
-  /** The constraints that need a ticket, or any where the id is empty. */
+  /** The constraints that need a ticket; all ticket constraints if the id is empty. */
   public ImmutableList<Element> constraints(String id) {
     return cib
         .at("configuration", "constraints")
@@ -62,7 +61,10 @@ public record Tickets(Element cib) {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The edit that sets and removes attributes of a ticket; empty if there is nothing to remove. */
+  /**
+   * The edit that sets and removes attributes of a ticket. Empty if the ticket has no stored state
+   * and nothing is set.
+   */
   public Optional<Element> edit(
       String id, Map<String, String> set, List<String> remove, Instant now) {
     Optional<Element> stored = stored(id);

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An action with its fields. Its command, its form, its equal command line and its part of OpenAPI
- * follow from this.
+ * An action with its fields. The command, the web form, the equivalent command line and the OpenAPI
+ * entry of the action are derived from this description.
  *
- * @param name in the console and the API
- * @param command the words that name its command
+ * @param name the action's name in the console and the API
+ * @param command the words that name the action's command
  */
 public record ActionDescription<A extends Action<?>>(
     String name, String command, String summary, List<ActionField> fields, Maker<A> maker) {
@@ -33,7 +33,7 @@ public record ActionDescription<A extends Action<?>>(
     return arguments().stream().map(ActionField::synopsis).collect(Collectors.joining(" "));
   }
 
-  /** The words after {@code systole} that give the same values. They have the secrets. */
+  /** The equivalent command line, after {@code systole}. Secrets are not masked. */
   public List<String> words(ActionValues values) {
     return Stream.concat(
             Splitter.on(' ').splitToStream(command),
@@ -43,7 +43,7 @@ public record ActionDescription<A extends Action<?>>(
         .toList();
   }
 
-  /** The same words for people. Each field marks its secrets while it still knows their names. */
+  /** The equivalent command line for display. Each field masks the secrets in its own values. */
   public List<String> shownWords(ActionValues values) throws AdminException {
     List<String> words = new ArrayList<>(Splitter.on(' ').splitToList(command));
     for (ActionField field : fields) {

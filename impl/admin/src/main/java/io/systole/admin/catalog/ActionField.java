@@ -9,10 +9,10 @@ import java.util.List;
 /**
  * A value that an action takes.
  *
- * @param name in forms and in JSON
- * @param option its name on the command line, if it is an option there
- * @param placeholder stands for the value in a help text, such as {@code NODE}
- * @param choices the allowed values, the default first; empty if any text will do
+ * @param name the field's name in forms and in JSON
+ * @param option the field's name on the command line, if it is an option there
+ * @param placeholder the word that stands for the value in a help text, such as {@code NODE}
+ * @param choices the allowed values, the default first; empty if any text is allowed
  */
 public record ActionField(
     String name,
@@ -34,16 +34,16 @@ public record ActionField(
     LIST,
     /** Settings as {@code NAME=VALUE}. An empty value removes the setting. */
     PAIRS,
-    /** The settings of a new object. A form leaves the empty ones out. */
+    /** The settings of a new object. A form omits settings with an empty value. */
     NEW_PAIRS
   }
 
-  /** Its place on the command line. */
+  /** How a field appears on the command line. */
   public enum Syntax {
     ARGUMENT,
     /** One argument or more. */
     ARGUMENTS,
-    /** An argument whose default is the node of the command. */
+    /** An argument whose default is the node on which the command runs. */
     OWN_NODE,
     OPTION,
     /** Each choice but the default is an option without a value. */
@@ -89,7 +89,7 @@ public record ActionField(
     return choices.isEmpty() || choices.contains(value);
   }
 
-  /** Its part of the usage line. */
+  /** This field's part of the usage line. */
   String synopsis() {
     if (syntax == Syntax.ARGUMENTS) {
       return placeholder + "...";
@@ -99,7 +99,7 @@ public record ActionField(
         : "[" + placeholder + (isPairs() ? "...]" : "]");
   }
 
-  /** One value without its secrets. */
+  /** A value of this field with its secrets masked. */
   String shown(String value) throws AdminException {
     return name.equals(RULE) && !value.isEmpty()
         ? NodeRule.withoutSecrets(value)

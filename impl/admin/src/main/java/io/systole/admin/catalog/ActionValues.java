@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The values for one action, from a command line or a request. Each required field has one.
+ * The values for one action, from a command line or a request. Each required field has a value.
  *
- * @param limit of each wait
+ * @param limit the timeout of each wait
  * @param progress receives lines while the action runs
  */
 public record ActionValues(
@@ -22,7 +22,7 @@ public record ActionValues(
     Duration limit,
     Consumer<String> progress) {
 
-  /** The value of a required field, or of one with choices. */
+  /** The value of a required field. A field with choices defaults to its first choice. */
   public String one(ActionField field) {
     return optional(field).orElseGet(() -> field.choices().getFirst());
   }

@@ -21,7 +21,7 @@ import java.util.Optional;
 /** The actions that start, stop and move resources, and those on nodes. */
 public final class ControlActions {
 
-  /** Of each fence device that has no timeout of its own. */
+  /** The timeout of each fence device that has none of its own. */
   public static final Duration FENCING = Duration.ofSeconds(60);
 
   static final ActionField RESOURCE =
@@ -201,7 +201,7 @@ public final class ControlActions {
     return ResourceControl.Term.parse(Instant.now(), values.optional(FOR));
   }
 
-  /** A node alone would stand in the place of the resource on the equal command line. */
+  /** Refuses a node without a resource: a command line would take the node for the resource. */
   private static Optional<String> anyResource(ActionValues values) throws AdminException {
     if (values.has(ONLY_ON) && !values.has(ANY_RESOURCE)) {
       throw AdminException.usage("a node needs a resource", "Name a resource, or no node.");

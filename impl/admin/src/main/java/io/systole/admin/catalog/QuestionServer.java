@@ -30,7 +30,7 @@ import io.systole.xml.Element;
 /** Answers the questions that the CIB manager receives from users with access lists. */
 public final class QuestionServer implements CibQuestions {
 
-  /** A message can name only these classes. */
+  /** The only question classes that a message may name. */
   public static final ImmutableList<Class<? extends CibQuestion<?>>> QUESTIONS =
       ImmutableList.of(
           CibQuestion.Extent.class,

@@ -30,7 +30,7 @@ final class AccessWarnings {
     if (!edited && isOn(before) == isOn(after)) {
       return;
     }
-    // The option may be hidden from a user to whom the lists apply.
+    // The option enable-acl may be hidden from a user to whom the lists apply.
     boolean on =
         isOn(after)
             || (!isOn(before)

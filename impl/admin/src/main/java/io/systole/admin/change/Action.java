@@ -7,33 +7,33 @@ import io.systole.cib.CibVersion;
 import java.util.function.Consumer;
 
 /**
- * Something that an administrator does to the cluster. It works on a copy of the CIB, which records
- * its steps. {@link Changes} verifies, simulates and executes them (ADR 57).
+ * Something that an administrator does to the cluster. An action works on a copy of the CIB, which
+ * records the steps. {@link Changes} verifies, simulates and executes them (ADR 57).
  *
- * @param <R> the facts that it reports
+ * @param <R> the type of the action's result
  */
 @FunctionalInterface
 public interface Action<R> {
 
-  /** Records the steps. It changes nothing itself, and may be called several times. */
+  /** Records the action's steps. Changes nothing itself, and may be called several times. */
   R perform(Target target) throws AdminException;
 
-  /** Whether it may be computed again if another change of the configuration comes first. */
+  /** Whether the action may be computed again after a concurrent configuration change. */
   default boolean isRepeatable() {
     return false;
   }
 
-  /** Whether agents check the values that it gives to resources. */
+  /** Whether agents check the values that the action gives to resources. */
   default AgentCheck agentCheck() {
     return AgentCheck.NONE;
   }
 
-  /** The result with the version that the real CIB has got. */
+  /** The final result, given the planned result and the real CIB's version after execution. */
   default R executed(R planned, CibVersion version) {
     return planned;
   }
 
-  /** Receives a line before each wait. */
+  /** The consumer that receives a line before each wait. */
   default Consumer<String> progress(Session session) {
     return session.caller().notices();
   }

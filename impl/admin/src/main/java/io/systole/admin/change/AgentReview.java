@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Has the agents check the new values of one action. An unchanged repetition asks nobody again. */
+/** Has the agents validate an action's new values. A retry with equal values reuses the answers. */
 final class AgentReview {
 
   private final AgentCheck check;
@@ -23,7 +23,7 @@ final class AgentReview {
     this.check = check;
   }
 
-  /** Fails if an agent's rejection refuses the action. */
+  /** The agents' warnings. Fails if an agent's rejection of a value refuses the action. */
   ImmutableList<String> warnings(Target target) throws AdminException {
     if (check == AgentCheck.NONE
         || !target.access().isLive()
@@ -40,7 +40,7 @@ final class AgentReview {
     return objections.judged(check);
   }
 
-  /** A check that cannot be made refuses nothing: the change may be the repair. */
+  /** Asks the agents. If that fails, the change still passes, since it may be the repair. */
   private static Objections ask(Target target) throws AdminException {
     Session session = target.session();
     Objections.Validated question =

@@ -14,17 +14,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A clone that runs and lacks a promoted instance only because its agent has given no score yet.
- * The agents of databases give one in a later monitor, while the cluster is idle.
+ * A running clone that lacks a promoted instance only because its agent has set no promotion score
+ * yet. Database agents set the score in a later monitor, while the cluster is idle.
  *
  * @param promoted how many instances are promoted so far
- * @param patience how long the agent may take
+ * @param patience how long the agent may take to set a score
  */
 record AwaitedPromotion(String id, int promoted, Duration patience) {
 
   private static final int MONITORS = 10;
 
-  /** Those among the services that an action concerns. */
+  /** The awaited promotions among the services that an action concerns. */
   static List<AwaitedPromotion> in(ClusterState cluster, Expectation expectation) {
     return cluster.resources().stream()
         .filter(one -> !one.orphan() && expectation.resources().contains(one.configId()))

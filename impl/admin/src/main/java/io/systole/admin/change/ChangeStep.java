@@ -23,11 +23,11 @@ public sealed interface ChangeStep {
   record Attribute(String node, String name, Optional<String> value) implements ChangeStep {}
 
   /**
-   * Makes a temporary change. It is undone if the action ends before its {@link Release}. The
-   * cluster does that if the action cannot.
+   * Makes a temporary change, which is undone if the action ends before its {@link Release}. If the
+   * action cannot undo the change, the cluster does.
    *
-   * @param name for people, such as "temporary stop"
-   * @param purpose for people
+   * @param name the hold's name in messages, such as "temporary stop"
+   * @param purpose the sentence that describes this step in a preview
    * @param marks the ids of the temporary elements
    */
   record Hold(String name, String purpose, Element change, ImmutableSet<String> marks)
@@ -47,22 +47,22 @@ public sealed interface ChangeStep {
    * Waits until nothing is left to do for some primitives. The action fails unless the goals are
    * reached then.
    *
-   * @param event completes "wait for"
+   * @param event the text that follows "Wait for" in messages, such as "db to stop"
    */
   record Wait(String event, ImmutableSet<String> primitives, Duration limit, List<Goal> goals)
       implements ChangeStep {}
 
   /**
    * Ends a hold and makes the lasting edit, in one change. Others may have changed the
-   * configuration during the hold. So the edit is computed again, and has to make the same
-   * difference.
+   * configuration during the hold. So the edit is computed again, and must still result in {@code
+   * difference}.
    */
   record Release(Hold hold, Rewrite edit, ConfigurationDiff difference) implements ChangeStep {}
 
-  /** Fences a node. It is the only step of its action. */
+  /** Fences a node. An action with this step has no other step. */
   record Fence(Fencing fencing, Call call) implements ChangeStep {}
 
-  /** Does something that is no change of the CIB. */
+  /** A step that runs code instead of changing the CIB. */
   @FunctionalInterface
   non-sealed interface Call extends ChangeStep {
     void run() throws AdminException;

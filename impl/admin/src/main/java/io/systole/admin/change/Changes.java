@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 /** Records the steps of an action, verifies and simulates them, and executes the same steps. */
 public final class Changes {
 
-  /** How often other changes may come first. */
+  /** The most attempts at an action that concurrent changes keep outdating. */
   static final int MAX_TRIES = 10;
 
   /**
@@ -35,7 +35,7 @@ public final class Changes {
 
   private Changes() {}
 
-  /** Changes nothing. It fails if the action would be refused. */
+  /** Previews an action without changing anything. Fails if the action would be refused. */
   public static <R> Done<R> preview(Session session, Action<R> action, Instant now)
       throws AdminException {
     CibAccess access = session.cib();
@@ -49,9 +49,9 @@ public final class Changes {
   }
 
   /**
-   * Performs an action. A repeatable one is computed again if another change comes first.
+   * Performs an action. A repeatable action is computed again after a concurrent change.
    *
-   * @param notice receives the effect before anything changes
+   * @param notice receives the preview before anything changes
    */
   public static <R> Done<R> apply(
       Session session, Action<R> action, Instant now, Consumer<Preview> notice)
@@ -86,7 +86,7 @@ public final class Changes {
         .result();
   }
 
-  /** The same, but the action is planned again at the last moment, and may interrupt no service. */
+  /** Performs a previewed action, but plans it again and fails if it interrupts a service. */
   public static <R> R applyWithoutInterruption(Session session, Action<R> action, String basis)
       throws AdminException {
     return execute(
@@ -108,7 +108,7 @@ public final class Changes {
     return target.copy().root();
   }
 
-  /** The same without a cluster or a caller. The action may use nothing but the CIB. */
+  /** A CIB as an action would leave it, without a session. The action may use only the CIB. */
   public static Element onCopy(Element cib, Action<?> action) throws AdminException {
     CibAccess copy = new RecordingCib(cib, true);
     try (Session session =
@@ -181,11 +181,11 @@ public final class Changes {
     return target.steps().stream().anyMatch(ChangeStep.Hold.class::isInstance);
   }
 
-  /** Only the cluster knows the caller's rights, and the parts that they hide. */
+  /** Sends the edits as a dry run: only the cluster knows the caller's rights and all parts. */
   private static void askCluster(CibAccess access, Target target) throws AdminException {
     Element question = Element.of("change", "dry-run", "true");
     for (ChangeStep step : target.steps()) {
-      // A hold leaves no trace in the sum of the edits.
+      // A hold's release cancels it out in the combined edits, so check the hold separately.
       if (step instanceof ChangeStep.Hold hold) {
         Element _ = access.change(question.withChildren(hold.change().children()));
       }
@@ -195,7 +195,7 @@ public final class Changes {
     }
   }
 
-  /** An action that names no resource and changes nothing is judged by all services. */
+  /** Builds the result. If an action names and changes nothing, all services are expected. */
   private static <R> Done<R> done(R result, Target target, Optional<Preview> preview) {
     Expectation own = target.expectation();
     return new Done<>(

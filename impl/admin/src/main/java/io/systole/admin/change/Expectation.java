@@ -7,9 +7,9 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The things by which {@code --wait} judges an action.
+ * The resources and goals by which {@code --wait} judges the success of an action.
  *
- * @param resources ids of resources whose services have to be as wanted
+ * @param resources the ids of the resources whose services must reach their wanted state
  */
 public record Expectation(ImmutableSet<String> resources, ImmutableList<Goal> goals) {
 

@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A state that an action asks for.
+ * A state that an action must reach.
  *
- * @param resource empty for {@link Kind#EMPTY}
- * @param node empty for {@link Kind#STOPPED} and {@link Kind#STARTED}
+ * @param resource the resource's id; empty for {@link Kind#EMPTY}
+ * @param node the node's name; empty for {@link Kind#STOPPED} and {@link Kind#STARTED}
  * @param instances the least number of active primitives for {@link Kind#STARTED}
  */
 public record Goal(Kind kind, String resource, String node, long instances) {
 
-  /** The states. */
+  /** The kinds of state that a goal can require. */
   public enum Kind {
     STOPPED,
     STARTED,
@@ -64,14 +64,14 @@ public record Goal(Kind kind, String resource, String node, long instances) {
         .collect(toImmutableList());
   }
 
-  /** The same for a caller who has just read the CIB. Hidden members of a resource count. */
+  /** A sentence per missed goal, given the CIB just read. A resource's hidden members count. */
   public static ImmutableList<String> missed(List<Goal> goals, Session session, Element read)
       throws AdminException {
     Expectation expectation = new Expectation(ImmutableSet.of(), ImmutableList.copyOf(goals));
     return session.cib().ask(new Outcome.Reached(expectation), read).missed();
   }
 
-  /** Without the goals that would reveal where a hidden resource is. */
+  /** The goals, without those that would reveal where a hidden resource is. */
   static List<Goal> visible(List<Goal> goals, Visibility visibility) {
     return goals.stream()
         .filter(goal -> visibility.shows(goal.resource) && visibility.shows(goal.node))

@@ -31,7 +31,7 @@ import java.util.Set;
 /**
  * The state of the services that a change concerns, once the cluster is idle.
  *
- * @param failures of these services, as lines
+ * @param failures the failed operations of the services, one line each
  * @param missed the goals of the action that the cluster has not reached
  */
 public record Outcome(
@@ -45,8 +45,8 @@ public record Outcome(
   /**
    * A top-level resource.
    *
-   * @param asWanted whether it works, or is stopped because that was asked for
-   * @param nodes on which any part of it is active
+   * @param asWanted whether the resource works, or is stopped on request
+   * @param nodes the nodes on which any part of the resource is active
    */
   public record Service(String id, boolean asWanted, ImmutableList<String> nodes) {
 
@@ -102,7 +102,7 @@ public record Outcome(
     return session.cib().ask(new Reached(expectation), cib);
   }
 
-  /** A cluster that lists no node yet has nothing to do. Access lists may hide the nodes. */
+  /** A cluster without an online node is idle but not formed. Access lists may hide the nodes. */
   static boolean hasFormed(Element cib) {
     return !cib.has("validate-with")
         || ClusterOptions.withoutRules(cib).flag(ClusterOption.ENABLE_ACL)
@@ -153,8 +153,8 @@ public record Outcome(
   }
 
   /**
-   * The dependents of a stopped resource are meant to stop too. A clone may lack instances because
-   * of a ban or an offline node, but not because of a failure.
+   * Judges one service. The dependents of a stopped resource are meant to stop too. A clone may
+   * lack instances because of a ban or an offline node, but not because of a failure.
    */
   private static Service service(
       ClusterState cluster, Resource top, HealthState state, boolean stops) {

@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 /** Simulates the steps of an action. The simulated cluster comes to rest at each wait. */
 public final class Prediction {
 
-  /** The edits of one step. A wait has goals. */
+  /** One step as the simulation needs it: its edits, the goals of a wait, or a fencing. */
   public record Stage(List<Element> edits, Optional<List<Goal>> goals, Optional<Fencing> fencing) {}
 
   private Prediction() {}
 
-  /** Fails if a wait would miss its goal. */
+  /** The preview of the recorded steps. Fails if a wait would miss its goal. */
   static Preview of(Target target, Instant now) throws AdminException {
     Element before = target.cib();
     Element after = target.copy().root();

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 /**
  * The effect that an action would have.
  *
- * @param basis names the configuration on which it was computed, without the values of the cluster
- *     and its agents
- * @param steps of an action that stops resources for a time, as sentences; else empty
- * @param notes consequences that neither the difference nor the plan makes plain
- * @param warnings of the agents that have checked the new values
+ * @param basis the digest of the previewed configuration, without the values that the cluster and
+ *     its agents write
+ * @param steps a sentence per step, if the action stops resources temporarily; else empty
+ * @param notes consequences that neither the difference nor the plan shows
+ * @param warnings the warnings of the agents that have checked the new values
  */
 public record Preview(
     ConfigurationDiff difference,
@@ -40,8 +40,8 @@ public record Preview(
   }
 
   /**
-   * A basis that confirms no guess of a secret. It has the version in place of the secrets, so any
-   * change of the configuration outdates it.
+   * A basis that cannot be used to test a guessed secret. The digest covers the version in place of
+   * the secrets, so any change of the configuration outdates it.
    */
   public static String basisWithoutSecrets(Element cib) {
     return new Redaction(_ -> false)
@@ -66,7 +66,7 @@ public record Preview(
     }
   }
 
-  /** The ids of all that differs or that the plan acts on. */
+  /** The ids of all objects that the action changes, or that the plan acts on. */
   public Set<String> concerned() {
     return Stream.concat(
             difference.items().stream().map(ConfigurationDiff.Item::id),

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A copy of a CIB that takes changes by the cluster's rules, and records them as steps. */
+/** A copy of a CIB that accepts changes by the cluster's rules, and records them as steps. */
 final class RecordingCib implements CibAccess {
 
   /** A step with the edits that it makes, and the CIB after them. */

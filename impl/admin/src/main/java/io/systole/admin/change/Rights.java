@@ -24,15 +24,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Foresees which actions the access lists refuse a user, so that a front end need not offer them.
- * It grants nothing: the cluster checks each change itself. In doubt, an action counts as allowed.
+ * Predicts which actions the access lists refuse a user, so that a front end need not offer them.
+ * This class grants nothing: the cluster checks each change itself. An uncertain action counts as
+ * allowed.
  */
 public final class Rights {
   private static final Pattern PREDICATE = Pattern.compile("\\[[^\\[\\]]*]");
   private static final Pattern ONE_ELEMENT =
       Pattern.compile(".*\\[@id\\s*=\\s*['\"]([^'\"]*)['\"]]");
 
-  /** The names of the parts that resources, nodes and options have in common. */
+  /** A pattern for the element names that resources, nodes and options have in common. */
   private static final String SETTINGS = "nvpair|op|operations|rule|\\w+_attributes|utilization";
 
   /** The answer for one action. */
@@ -118,7 +119,7 @@ public final class Rights {
       Target target = new Target(session, view.visibility().seen(), true);
       target.copy().leaveValidationToCluster();
       var _ = action.perform(target);
-      // The edits are checked together, but a hold leaves no trace in their sum.
+      // A hold's release cancels it out in the combined edits, so check each hold first.
       for (ChangeStep step : target.steps()) {
         if (step instanceof ChangeStep.Hold hold) {
           check(hold.change().children());
@@ -132,9 +133,9 @@ public final class Rights {
   }
 
   /**
-   * Whether the user can change an object, or add one to an area, with suitable values.
+   * Whether the user can change an object, or add an object to an area, with suitable values.
    *
-   * @param id of the object; empty for a new one
+   * @param id the object's id; empty for a new object
    */
   public boolean mayEdit(Area area, Optional<String> id) {
     List<AccessTree> sections =
@@ -174,7 +175,7 @@ public final class Rights {
     }
   }
 
-  /** A permission also covers the elements that its path will match once they are made. */
+  /** Whether a write permission's path would match a new element with one of these names. */
   private boolean mayCreate(String names) {
     return acl.writablePaths().stream()
         .flatMap(path -> Splitter.on('|').trimResults().splitToStream(path))

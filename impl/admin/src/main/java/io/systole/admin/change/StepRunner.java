@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 /** Executes the steps of one action. A failure or a signal undoes a hold. */
 final class StepRunner {
 
-  /** How long a signal waits for the answer to a change that is under way. */
+  /** How long the signal handler waits for the answer to a change that is under way. */
   private static final Duration LAST_ANSWER = Duration.ofSeconds(30);
 
   private final Session session;
@@ -35,7 +35,7 @@ final class StepRunner {
   private final Element before;
   private final Consumer<String> progress;
 
-  /** Keeps the thread of a signal from undoing a hold while it is being made or released. */
+  /** Keeps the signal handler from undoing a hold while the hold is being made or released. */
   private final ReentrantLock changing = new ReentrantLock();
 
   private final Set<String> interrupted = new HashSet<>();
@@ -104,13 +104,13 @@ final class StepRunner {
     try {
       send(hold.change());
     } catch (AdminException e) {
-      // A change without an answer may have been made. An outdated one was not.
+      // An unanswered change may have been made. A change refused as outdated was not.
       held = held.filter(_ -> e.kind() != Kind.OLD);
       throw e;
     }
   }
 
-  /** A later wait includes the dependents that have stopped during this one. */
+  /** Runs a wait step. Later waits also cover the dependents that stop during this wait. */
   private void await(ChangeStep.Wait wait) throws AdminException {
     progress.accept("Waiting for " + wait.event());
     Element cib =
@@ -149,7 +149,7 @@ final class StepRunner {
     }
   }
 
-  /** Resources may have started again without the hold, so the action must not go on. */
+  /** Fails if the hold has ended early, since resources may then have started again. */
   private void requireHold(Element cib) throws AdminException {
     if (held.isPresent() && !held.get().isIn(cib)) {
       throw new AdminException(

@@ -57,12 +57,12 @@ public final class Target {
     return target;
   }
 
-  /** The steps of an action on another copy, and the CIB after them. */
+  /** The steps that an action has recorded on a separate copy, and the CIB after them. */
   public record Trial(List<ChangeStep> steps, Element cib) {}
 
   /**
-   * Performs an action on a copy of its own. This target takes over its notes, its resources and
-   * the errors that it tolerates, but none of its steps.
+   * Performs an action on a separate copy. This target takes over the action's notes, its resources
+   * and the errors that it tolerates, but none of its steps.
    */
   public Trial tryOut(Action<?> action, Element other) throws AdminException {
     Target part = new Target(session, other, copy.isLive());
@@ -77,7 +77,7 @@ public final class Target {
     return new Trial(part.steps(), part.copy.root());
   }
 
-  /** The ids of elements to which parts refer that the caller cannot see. */
+  /** The ids of the elements that are referenced by parts hidden from the caller. */
   public Set<String> sharedWithHidden() {
     return hidden.shared();
   }
@@ -91,7 +91,7 @@ public final class Target {
     return cib;
   }
 
-  /** The copy, with all steps so far. Each change of it is a step. */
+  /** The copy of the CIB with all steps so far. Each change to it is recorded as a step. */
   public CibAccess access() {
     return copy;
   }
@@ -105,7 +105,7 @@ public final class Target {
         : versionOf(copy.change(boundTo(cib, edits)));
   }
 
-  /** Makes a small edit, also if others change the configuration meanwhile. */
+  /** Makes a small edit that applies even if others change the configuration meanwhile. */
   public void merge(Element edited) throws AdminException {
     ImmutableList<CibEdit> edits = ConfigurationEdits.between(cib, edited);
     if (edits.size() == 1 && edits.getFirst() instanceof CibEdit.Modify only) {
@@ -121,16 +121,16 @@ public final class Target {
   }
 
   /**
-   * Stops resources for a time.
+   * Stops resources temporarily.
    *
    * @param held the CIB during the hold
-   * @param free the CIB after it
+   * @param free the CIB after the hold
    */
   public ChangeStep.Hold hold(String purpose, Element held, Element free) throws AdminException {
     return hold("temporary stop", purpose, change(held, ""), marks(held, free));
   }
 
-  /** Keeps a role from other nodes for a time. The cluster ends that if {@code node} is lost. */
+  /** Temporarily bans a role from other nodes. The cluster ends the ban if {@code node} is lost. */
   public ChangeStep.Hold holdFor(String node, String purpose, Element held) throws AdminException {
     return hold("temporary ban", purpose, change(held, node), marks(held, cib));
   }
@@ -168,9 +168,9 @@ public final class Target {
   }
 
   /**
-   * Adds a step that is no change of the CIB.
+   * Adds a step that runs code instead of changing the CIB.
    *
-   * @param asIf edits with the same effect, for the preview alone
+   * @param asIf edits with the same effect as the call, used only for the preview
    */
   public void call(ChangeStep.Call call, Element... asIf) throws AdminException {
     copy.record(call, List.of(asIf));
@@ -181,7 +181,7 @@ public final class Target {
     call(() -> {}, edits.toArray(Element[]::new));
   }
 
-  /** Adds a fencing. Its preview needs the right to ask the scheduler for it. */
+  /** Adds a fencing. The preview needs the right to set the node attribute "terminate". */
   public void fence(Fencing fencing, ChangeStep.Call call) throws AdminException {
     copy.record(
         new ChangeStep.Fence(fencing, call),
@@ -194,12 +194,12 @@ public final class Target {
     return Prediction.of(this, Instant.now()).plan();
   }
 
-  /** Adds a consequence that neither the difference nor the plan makes plain. */
+  /** Adds a note on a consequence that neither the difference nor the plan shows. */
   public void note(String text) {
     notes.add(text);
   }
 
-  /** Lets {@code --wait} judge these resources, also if the action does nothing to them. */
+  /** Lets {@code --wait} judge these resources, even if the action does nothing to them. */
   public void concerns(Collection<String> resources) {
     expectation = expectation.with(resources);
   }
@@ -209,12 +209,12 @@ public final class Target {
     expectation = expectation.with(goal);
   }
 
-  /** Accepts some new errors of {@code verify}, with a note. */
+  /** Accepts the matching new errors of {@code verify}, and reports them as notes. */
   public void tolerate(Predicate<Finding> errors) {
     tolerated = tolerated.or(errors);
   }
 
-  /** Accepts that the action puts the value of a stored secret into the CIB. */
+  /** Allows the action to put the value of a stored secret into the CIB. */
   public void revealSecret() {
     revealsSecret = true;
   }
@@ -248,13 +248,13 @@ public final class Target {
     return tolerated.test(error);
   }
 
-  /** A change for this version of the configuration alone. */
+  /** A change that is accepted only while the configuration has the version of {@code cib}. */
   static Element boundTo(Element cib, List<CibEdit> edits) {
     CibChange change = CibChange.of(ImmutableList.copyOf(edits));
     return CibEditCodec.write(seen(cib).map(change::boundTo).orElse(change));
   }
 
-  /** Access lists may hide the version. */
+  /** The configuration's version; empty if access lists hide it. */
   private static Optional<CibVersion> seen(Element cib) {
     return CibVersion.parse(
         cib.attribute("admin_epoch", "") + "." + cib.attribute("epoch", "") + ".0");

@@ -5,7 +5,7 @@ import io.systole.admin.access.Session;
 import io.systole.cib.CibVersion;
 import java.util.function.Consumer;
 
-/** An action for which no agent is asked. */
+/** Wraps an action so that no agent validates its values. */
 public record Unchecked<R>(Action<R> action) implements Action<R> {
 
   @Override

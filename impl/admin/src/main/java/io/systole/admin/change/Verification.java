@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** Refuses the steps of an action if they leave the configuration worse than it was. */
 public final class Verification {
 
-  /** New errors, without hidden names. */
+  /** The errors that a change adds, with the names that the user may not see masked. */
   public record Errors(List<Finding> findings) {}
 
   private Verification() {}
@@ -74,7 +74,7 @@ public final class Verification {
     }
   }
 
-  /** A loop of orderings may lead through resources that the user cannot see. */
+  /** Finds new errors in the whole CIB: a loop of orderings may include hidden resources. */
   public static Errors newErrors(CibView before, CibView after) throws AdminException {
     HiddenParts.check(before, after);
     IgnoredFailures.check(before, after.whole());
@@ -94,7 +94,7 @@ public final class Verification {
             .toList());
   }
 
-  /** An error keeps its reason when its resource gets another name or place. */
+  /** Compares errors by reason, which stays equal when a resource is renamed or moved. */
   private static List<Finding> newErrors(Element before, Element after) {
     List<Finding> errors = new ArrayList<>(errors(after));
     if (!errors.isEmpty()) {

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Whether a node has the agents of what may run there, and they get the time that they ask for. */
+/** Checks that a node has the agents that it may need, and that they get the advised timeouts. */
 record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings out) {
   /** The agents of the node. */
   @FunctionalInterface
@@ -30,7 +30,7 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
   void check(String self) {
     Node node = cluster.node(self);
     Preferences preferences = Plan.of(cluster).preferences();
-    // A node in standby allows nothing now, and will need its agents later.
+    // No resource may run on a node in standby now, but the node needs the agents later.
     List<Resource> allowed =
         Findings.primitives(cluster).stream()
             .filter(resource ->
@@ -70,7 +70,7 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
                     + resource.configId()));
   }
 
-  /** An agent may list deeper monitors with longer timeouts after the usual one. */
+  /** Checks each task's first advised timeout. Later entries may be slower, deeper monitors. */
   private void timeouts(Resource resource, AgentMetadata metadata) {
     Set<String> seen = new HashSet<>();
     for (AgentMetadata.Action action : metadata.actions()) {
@@ -99,7 +99,7 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
     }
   }
 
-  /** Names one operation among those of a resource. */
+  /** The words that identify an operation of a resource: its name, interval and role. */
   private static String words(Operation operation) {
     return operation.name()
         + (operation.intervalMillis() == 0

@@ -2,7 +2,7 @@ package io.systole.admin.checks;
 
 import com.google.common.base.Ascii;
 
-/** The checks of a cluster. The ids stay: configurations name them to silence a check. */
+/** The checks of a cluster. The ids must not change: configurations use them to silence checks. */
 public enum Check {
   FENCING_OFF(Severity.ERROR),
   NODE_WITHOUT_DEVICE(Severity.ERROR),

@@ -12,7 +12,7 @@ public record CheckResults(ImmutableList<Scope> scopes) {
   /**
    * The results for one node, or for the cluster as a whole.
    *
-   * @param node empty for the cluster
+   * @param node the node's name; empty for the cluster
    * @param timeMillis the node's clock at the end of its checks, since 1970
    */
   public record Scope(
@@ -49,10 +49,10 @@ public record CheckResults(ImmutableList<Scope> scopes) {
   /**
    * A problem, or a note.
    *
-   * @param id of its check; a node of another version may know other checks
+   * @param id the check's id; a node of another version may know other checks
    * @param severity error, warning or note
    * @param remedy a command or an edit
-   * @param silenced the end and the reason of a silence that lasts now
+   * @param silenced the end time and the reason, if the finding is silenced now
    */
   public record Finding(
       String id,

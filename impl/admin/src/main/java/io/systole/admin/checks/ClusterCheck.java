@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs all checks. Each node examines itself, and this one compares the results. */
+/** Runs all checks. Each node examines itself, and the local node compares the results. */
 public final class ClusterCheck {
 
   private static final long MAX_SKEW_MILLIS = 2000;
@@ -35,9 +35,9 @@ public final class ClusterCheck {
   /** The nodes that are examined. */
   public enum Reach {
     THIS_NODE,
-    /** All that answer through the cluster. */
+    /** All nodes that answer through the cluster. */
     CLUSTER,
-    /** Also those that answer only by ssh. */
+    /** All nodes that answer through the cluster or by ssh. */
     CLUSTER_AND_SSH
   }
 
@@ -97,7 +97,7 @@ public final class ClusterCheck {
             .collect(ImmutableList.toImmutableList()));
   }
 
-  /** A caller that the cluster refuses still gets the checks of this node. */
+  /** Asks other nodes. A refusal is no error, so the caller still gets this node's checks. */
   private static List<Inquiry.Answer> ask(Session session, List<String> nodes) {
     try {
       return Inquiry.ask(session, Element.of("check"), nodes);

@@ -11,20 +11,20 @@ import java.util.stream.Stream;
 
 /** The checks that need only {@code corosync.conf}. */
 record CorosyncChecks(CorosyncConf conf, Findings out) {
-  /** Below this a busy machine is taken for a lost one. */
+  /** With a shorter token timeout, a busy node is mistaken for a lost node. */
   private static final int SHORT_TOKEN_MILLIS = 500;
 
-  /** Above this people notice before the cluster does. */
+  /** With a longer token timeout, users notice a failure before the cluster does. */
   private static final int LONG_TOKEN_MILLIS = 10_000;
 
-  /** How long the platforms pause a machine when they move it. */
+  /** The least token timeout in ms per platform: how long a migration may pause a machine. */
   private static final ImmutableMap<String, Integer> TOKENS =
       ImmutableMap.of(
           "none", SHORT_TOKEN_MILLIS, "microsoft", 30_000, "amazon", 30_000, "google", 20_000);
 
   private static final int VIRTUAL_TOKEN_MILLIS = 5000;
 
-  /** Checks for a platform as {@code systemd-detect-virt} names it. */
+  /** Runs the checks. {@code platform} is the output of {@code systemd-detect-virt}. */
   void check(String platform) throws CorosyncConf.MalformedException {
     nodes();
     times(platform);

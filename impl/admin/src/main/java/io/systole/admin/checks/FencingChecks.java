@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether the configuration can fence each node in time. */
+/** Checks that the configuration can fence each node in time. */
 record FencingChecks(ClusterState cluster, Findings out) {
   /** The timeouts that the cloud providers recommend, in seconds. */
   private static final ImmutableMap<String, Integer> CLOUDS =
@@ -105,7 +105,7 @@ record FencingChecks(ClusterState cluster, Findings out) {
     }
   }
 
-  /** The longest time in the parameters with such names. A value may have one for each node. */
+  /** The longest time in the parameters matching {@code names}. A value may list one per node. */
   static long longestMillis(Map<String, String> parameters, String names) {
     return Maps.filterKeys(parameters, name -> name.matches(names)).values().stream()
         .flatMap(value -> Splitter.onPattern("[; ]").splitToStream(value))

@@ -25,18 +25,18 @@ final class Findings {
   private final Set<Finding> findings = new LinkedHashSet<>();
   private final Set<Fact> facts = new LinkedHashSet<>();
 
-  /** Notes a finding; {@code remedy} is a command or an edit. */
+  /** Adds a finding; {@code remedy} is a command or an edit. */
   void add(Check check, String found, String expected, String remedy) {
     findings.add(
         new Finding(check.id(), check.severity(), found, expected, remedy, Optional.empty()));
   }
 
-  /** Notes a value that has to be the same on all nodes. */
+  /** Records a value that has to be the same on all nodes. */
   void same(Check check, String name, String value, String remedy) {
     facts.add(new Fact(check.id(), name, value, remedy));
   }
 
-  /** Notes a finding for each value that is not the same. */
+  /** Adds a finding for each recorded value that differs between the nodes. */
   void compare(List<Scope> nodes) {
     Map<Fact, Map<String, String>> values = new LinkedHashMap<>();
     for (Scope node : nodes) {
@@ -87,7 +87,7 @@ final class Findings {
         resource.configId(), kind.equals("meta") ? "--meta " : "", name, value);
   }
 
-  /** One of each configured primitive. */
+  /** The configured primitives, with only one instance of each cloned primitive. */
   static List<Resource> primitives(ClusterState cluster) {
     Set<String> seen = new HashSet<>();
     return cluster.resources().stream()

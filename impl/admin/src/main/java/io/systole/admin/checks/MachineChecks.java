@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The network, the clock, the software and the accounts of one node. */
+/** Checks the network, the clock, the software and the accounts of one node. */
 record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
-  /** Prints a line if hacluster has a password of the guides. The hash stays in the script. */
+  /** Prints "known" if hacluster has a password from tutorials. The hash stays in the script. */
   private static final String DEFAULT_PASSWORD =
       "getent shadow hacluster | perl -F: -ane 'for $word (qw(linux hacluster"
           + " redhat password CHANGEME)) { print qq(known) if length $F[1] > 12 &&"
@@ -115,7 +115,7 @@ record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
     }
   }
 
-  /** Corosync numbers nodes by their place in the file. */
+  /** Removes the node's index from a key. Corosync numbers nodes by their place in the file. */
   private static String withoutNumber(String setting) {
     return setting.replaceFirst("^nodelist\\.node\\.?\\d+", "node");
   }
@@ -163,7 +163,7 @@ record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
     return number;
   }
 
-  /** A guess: rules that accept by address or interface are not followed. */
+  /** Checks the firewall, as a guess: rules that accept by address or interface are ignored. */
   private void firewall() throws AdminException {
     String rules = shell.ask("nft list ruleset || iptables-save").orElse("");
     int port = Values.integer(conf.values().getOrDefault("totem.interface0.mcastport", ""), 5405);

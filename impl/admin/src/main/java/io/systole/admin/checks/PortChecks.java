@@ -12,7 +12,7 @@ import java.nio.file.AccessDeniedException;
 import java.time.Instant;
 import java.util.List;
 
-/** Whether the configured ports of one node are open, and their certificates valid. */
+/** Checks that the configured ports of one node are open, and their certificates valid. */
 record PortChecks(Findings out) {
 
   private static final String RENEW = "replace the file; it is read again without a restart";
@@ -46,7 +46,7 @@ record PortChecks(Findings out) {
                 "see <coordination> in systole.xml"));
   }
 
-  /** Takes the fencer's answer {@code <known-devices>}. */
+  /** Reports the heartbeat problems in the fencer's answer {@code <known-devices>}. */
   void heartbeats(Element devices) {
     for (Element obstacle : devices.children("evidence-obstacle")) {
       out.add(
@@ -57,7 +57,7 @@ record PortChecks(Findings out) {
     }
   }
 
-  /** For a node with {@code <remote>}. The root of the CIB names the ports. */
+  /** Checks the ports that {@code <cib>} names, on a node with {@code <remote>}. */
   void remoteAccess(Shell shell, Element cib) throws AdminException {
     for (ClusterOption option :
         List.of(ClusterOption.REMOTE_TLS_PORT, ClusterOption.REMOTE_CLEAR_PORT)) {

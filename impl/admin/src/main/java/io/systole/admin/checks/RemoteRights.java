@@ -35,14 +35,14 @@ import java.util.stream.Stream;
 
 /**
  * Finds the agents on remote nodes, guests and bundles that the access lists would refuse. An agent
- * does not declare its needs, so they are read from the commands that its file names.
+ * does not declare the rights that it needs, so they are guessed from the commands in its script.
  */
 public final class RemoteRights {
 
-  /** The agents that one node has too few rights for, and the commands that grant them. */
+  /** The agents for which one node lacks rights, and the commands that grant the rights. */
   public record Refusal(String text, String remedy) {}
 
-  /** A right that an agent needs if a line of its file matches. Our agents call {@code publish}. */
+  /** A right that an agent needs if its script matches. Systole's agents call {@code publish}. */
   private enum Need {
     READ("crm_(attribute|master|failcount|mon|resource|ticket)|cibadmin|ocf_promotion_score"),
     TRANSIENT(
@@ -58,9 +58,7 @@ public final class RemoteRights {
     }
   }
 
-  /**
-   * @param part the path to an element that the permission has to cover
-   */
+  /** @param part a sample path, as nested elements, that the permission has to cover */
   private record Permission(boolean write, String xpath, Element part) {
     String word() {
       return write ? "\"write=" + xpath + "\"" : "read=" + xpath;
@@ -81,7 +79,7 @@ public final class RemoteRights {
   /**
    * Returns one refusal per node that lacks a right.
    *
-   * @param scripts the text of an OCF agent, if this machine has it
+   * @param scripts gives the text of an OCF agent, if this machine has the agent
    */
   public static ImmutableList<Refusal> refusals(
       ClusterState cluster, Function<AgentName, Optional<String>> scripts) {
@@ -159,7 +157,7 @@ public final class RemoteRights {
         || (scores.has(node.index()) && scores.get(node.index()) >= 0);
   }
 
-  /** An agent that cannot be read here is assumed to use node attributes. */
+  /** The permissions a resource needs. An unreadable agent is assumed to use node attributes. */
   private List<Permission> permissions(Resource resource, Node node) {
     Set<Need> all =
         new LinkedHashSet<>(
@@ -220,7 +218,7 @@ public final class RemoteRights {
     };
   }
 
-  /** Both commands replace what is there, so the role is new and the node keeps its other roles. */
+  /** Both commands overwrite, so the remedy adds a new role and repeats the node's old roles. */
   private static String remedy(Cib cib, String node, Set<String> permissions) {
     List<Element> lists = cib.section(CibSection.ACLS).children();
     String role = node + "-agents";

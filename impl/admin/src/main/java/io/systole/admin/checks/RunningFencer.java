@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Asks the fencers of the online nodes. They run the agents' {@code list} where that is needed. */
+/** Asks the fencers of the online nodes, which run a fence agent's {@code list} if needed. */
 public record RunningFencer(ClusterClient client, ClusterState cluster)
     implements FencingChecks.Fencer {
   @Override

@@ -17,19 +17,19 @@ public record Sbd(Shell shell, ImmutableMap<String, String> settings) {
       Pattern.compile("(?s)\\(watchdog\\)\\s*: (\\d{1,9}).*\\(msgwait\\)\\s*: (\\d{1,9})");
 
   /**
-   * The times in the header of a disk, in seconds. They override those of the settings.
+   * The timeouts in the header of a disk, in seconds. They override the settings.
    *
-   * @param watchdog after which a node is reset that cannot read its messages
-   * @param msgwait after which a sender takes its message for obeyed
+   * @param watchdog the time after which a node that cannot read its messages is reset
+   * @param msgwait the time after which a sender assumes that its message was obeyed
    */
   public record Header(int watchdog, int msgwait) {
 
-    /** The {@code msgwait} that SBD's manual asks for. */
+    /** The {@code msgwait} that SBD's manual advises. */
     public int advisedMsgwait() {
       return 2 * watchdog;
     }
 
-    /** The timeout of a fencing that SBD's manual asks for: a fifth more than {@code msgwait}. */
+    /** The fencing timeout that SBD's manual advises: a fifth more than {@code msgwait}. */
     public long advisedFencingSeconds() {
       return Math.ceilDiv(6L * msgwait, 5);
     }
@@ -53,7 +53,7 @@ public record Sbd(Shell shell, ImmutableMap<String, String> settings) {
         Splitter.onPattern("[;\\s]").omitEmptyStrings().split(setting("SBD_DEVICE")));
   }
 
-  /** Empty if the disk cannot be read. */
+  /** The header of a disk; empty if the disk cannot be read. */
   public Optional<Header> header(String disk) throws AdminException {
     Matcher times = HEADER.matcher(shell.ask("sbd -d " + Shell.quoted(disk) + " dump").orElse(""));
     return times.find()

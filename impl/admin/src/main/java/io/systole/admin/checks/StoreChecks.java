@@ -18,15 +18,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Whether the store for applications is whole, and its leases outlast the loss of a node. */
+/** Checks that the store for applications is healthy, and that its leases outlast a node's loss. */
 record StoreChecks(StorePause pause, Findings out) {
-  /** The keys that Patroni holds. The key {@code config} beside them has its settings. */
+  /** The keys that Patroni leases. The key {@code config} beside them has Patroni's settings. */
   private static final Pattern PATRONI = Pattern.compile("(.*/)(leader|members/[^/]+)");
 
-  /** The default of {@code retry_timeout} and of {@code loop_wait}. */
+  /** Patroni's default of {@code retry_timeout} and of {@code loop_wait}. */
   private static final long PATRONI_SECONDS = 10;
 
-  /** An API server of Kubernetes grants these anew each time, and goes on without them. */
+  /** Keys whose leases may expire: a Kubernetes API server recreates them, and keeps running. */
   private static final String HARMLESS = "/masterleases/";
 
   /** Reads keys of the store. */
@@ -34,7 +34,7 @@ record StoreChecks(StorePause pause, Findings out) {
     Optional<String> value(String key) throws AdminException;
   }
 
-  /** Asks this node's replica. */
+  /** Runs the checks on this node's replica of the store. */
   static void run(Session session, ClusterState cluster, CorosyncConf conf, Findings out)
       throws CorosyncConf.MalformedException {
     try {
@@ -109,7 +109,7 @@ record StoreChecks(StorePause pause, Findings out) {
     }
   }
 
-  /** A primary demotes itself when the store does not answer for {@code retry_timeout}. */
+  /** Patroni's primary demotes itself if the store is silent for {@code retry_timeout}. */
   private void patroni(String folder, String text) {
     Json.Members settings;
     try {

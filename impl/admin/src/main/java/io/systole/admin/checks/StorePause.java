@@ -19,22 +19,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * How long the store for applications answers nothing when a node is lost. One node of two also
- * waits until it has fenced the other.
+ * How long the store for applications does not answer when a node is lost. In a cluster of two
+ * nodes, the survivor also waits until it has fenced the other node.
  *
- * @param detection until the others have agreed that the node is lost
- * @param fencing the delays and the time of the slowest device
+ * @param detection the time until the other nodes have agreed that the node is lost
+ * @param fencing the fencing delays plus the time that the slowest device takes
  */
 public record StorePause(Duration detection, Duration fencing) {
-  /** For a device that has not shown its time yet. */
+  /** The assumed time of a fence device whose real time is not known yet. */
   private static final Duration USUAL_DEVICE = Duration.ofSeconds(5);
 
-  /** The embedded engine's silence, and its check of a suspect. */
+  /** The embedded engine's heartbeat timeout plus the time of its check of a suspected node. */
   private static final Duration EMBEDDED_DETECTION = Duration.ofSeconds(4);
 
   /**
-   * The pause of this node's running cluster, if it has two nodes. With more, the usual leases
-   * outlast it.
+   * The pause of the running cluster, if it has two nodes. With more nodes, the usual leases
+   * outlast the pause.
    */
   public static Optional<StorePause> ofTwoNodes(Session session) throws AdminException {
     NodeConfiguration.Engine engine = session.configuration().engine();
@@ -53,12 +53,12 @@ public record StorePause(Duration detection, Duration fencing) {
     }
   }
 
-  /** In whole seconds, rounded up. */
+  /** The whole pause in seconds, rounded up. */
   public long seconds() {
     return Math.ceilDiv(detection.plus(fencing).toMillis(), 1000);
   }
 
-  /** Holders renew after a third of a lease at the latest, and some stop before its end. */
+  /** The shortest safe lease. A third may pass before its renewal, and some holders stop early. */
   public long leastLeaseSeconds() {
     return 2 * seconds();
   }
@@ -67,7 +67,7 @@ public record StorePause(Duration detection, Duration fencing) {
     return Duration.ofMillis((long) conf.tokenMillis() + conf.consensusMillis());
   }
 
-  /** The settings give a time, and so does the last fencing of each node. The longest counts. */
+  /** The fencing time: the longest of the configured time and each node's last fencing. */
   static Duration fencing(ClusterState cluster, FenceHistory history) {
     long millis = cluster.options().millis(ClusterOption.FENCING_WATCHDOG_TIMEOUT);
     if (millis < 0) {
@@ -90,7 +90,7 @@ public record StorePause(Duration detection, Duration fencing) {
     return last.values().stream().reduce(Duration.ofMillis(millis), Comparators::max);
   }
 
-  /** The fencer waits for its delay, and then the agent for its own. */
+  /** One device's fencing time. The fencer's delay and the agent's own delay add up. */
   private static long deviceMillis(Map<String, String> parameters) {
     return FencingChecks.longestMillis(parameters, "pcmk_delay_.*")
         + FencingChecks.longestMillis(parameters, "delay")

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Warns of the operations that have come near the timeout that they have now. */
+/** Warns of operations whose longest recorded run is near their current timeout. */
 final class TimeoutChecks {
   private final ClusterState cluster;
   private final Map<List<Object>, Run> longest = new LinkedHashMap<>();
@@ -26,7 +26,7 @@ final class TimeoutChecks {
     this.cluster = cluster;
   }
 
-  /** A history has only the first run of a monitor, and the last of the other operations. */
+  /** Also reads hiccups: a history has only a monitor's first run and other tasks' last run. */
   void check(Findings out) {
     for (Hiccups.OfResource one : Hiccups.of(cluster)) {
       Hiccup hiccup = one.hiccup();

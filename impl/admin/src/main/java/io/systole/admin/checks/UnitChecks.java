@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Where systemd and the cluster would both manage a resource of one node. */
+/** Finds conflicts where both systemd and the cluster would manage a resource on one node. */
 record UnitChecks(Shell shell, ClusterState cluster, Findings out) {
-  /** The units that start what these agents start. */
+  /** For each agent, the systemd units that usually start the same service. */
   private static final ImmutableMap<String, String> USUAL =
       ImmutableMap.of(
           "apache",
@@ -96,7 +96,7 @@ record UnitChecks(Shell shell, ClusterState cluster, Findings out) {
   /**
    * The command that sets a timeout.
    *
-   * @param operation its name, and the settings that distinguish it from others of that name
+   * @param operation the operation's name, and the settings that distinguish it from its namesakes
    */
   static String raise(Resource resource, String operation, long millis) {
     return "systole resource update "

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** SBD's settings on one node, and its watchdog, whoever feeds that. */
+/** Checks SBD's settings on one node, and the node's watchdog, whether SBD or Systole feeds it. */
 record WatchdogChecks(
     Shell shell, CorosyncConf conf, Optional<ClusterState> cluster, Findings out) {
   private static final int SBD_DEFAULT_SECONDS = 5;
@@ -47,7 +47,7 @@ record WatchdogChecks(
     }
   }
 
-  /** The file can differ from the running engine, whose refusals the fencer reports. */
+  /** Checks corosync.conf, which can differ from the running engine that the fencer checks. */
   private void votes(Optional<NodeConfiguration.Watchdog> own)
       throws CorosyncConf.MalformedException {
     EngineQuorum.of(conf)
@@ -130,7 +130,7 @@ record WatchdogChecks(
     }
   }
 
-  /** The device is never opened: that would arm it. */
+  /** Checks the watchdog device without opening it, since that would arm it. */
   private void device(String path, boolean both) throws AdminException {
     List<String> kinds =
         shell.ask("cat /sys/class/watchdog/*/identity").orElse("").lines().toList();
@@ -163,7 +163,7 @@ record WatchdogChecks(
     }
   }
 
-  /** Negative if the wait follows from the watchdog's timeout. */
+  /** The configured wait for watchdog fencing; negative if it follows the watchdog's timeout. */
   private long waitedSeconds() {
     return cluster
         .map(known -> WatchdogWait.of(known.options().values()))

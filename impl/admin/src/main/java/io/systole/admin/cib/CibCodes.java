@@ -3,7 +3,7 @@ package io.systole.admin.cib;
 import io.systole.admin.AdminException;
 import io.systole.cib.edit.EditFault;
 
-/** The kind of failure for each refusal of a change. */
+/** Maps the refusal of a CIB change to a kind of failure. */
 public final class CibCodes {
 
   /** The prefix of the CIB manager's error codes which mean that an edit is impossible. */
@@ -11,7 +11,7 @@ public final class CibCodes {
 
   private CibCodes() {}
 
-  /** By the code of the CIB manager's answer. */
+  /** The kind of failure for an error code of the CIB manager. */
   public static AdminException.Kind kind(String code) {
     if (code.equals("permission-denied")) {
       return AdminException.Kind.NOT_ALLOWED;

@@ -43,8 +43,8 @@ public final class CibFragments {
   }
 
   /**
-   * The {@code <node>} of each node. A remote node has none until it is given an attribute; one is
-   * made up.
+   * The {@code <node>} of each node. A remote node has no such element until it gets an attribute,
+   * so a substitute is returned.
    */
   public static Stream<Element> nodes(Element cib) {
     return cib.child("configuration").stream()
@@ -55,7 +55,7 @@ public final class CibFragments {
                     Element.of("node", "id", node.id(), "uname", node.name(), "type", "remote")));
   }
 
-  /** The node of that name, in any letter case. */
+  /** The node with the given name, ignoring case. */
   public static Optional<Element> node(Element cib, String name) {
     return nodes(cib)
         .filter(node -> NodeName.same(node.attribute("uname", node.id()), name))
@@ -75,7 +75,7 @@ public final class CibFragments {
     return spelling(cib, name);
   }
 
-  /** Whether a node has an attribute that lasts until it leaves, and counts more than others. */
+  /** Whether a node has this transient attribute, which overrides a permanent one. */
   public static boolean isSetUntilReboot(Element cib, String nodeId, String attribute) {
     return transientSections(cib, nodeId)
         .flatMap(Element::descendants)
@@ -89,7 +89,6 @@ public final class CibFragments {
         .flatMap(all -> all.children("rsc_location").stream());
   }
 
-  /** The resource of that id. */
   public static Optional<Element> resource(Element cib, String id) {
     return resources(cib)
         .descendants()
@@ -98,7 +97,7 @@ public final class CibFragments {
         .findFirst();
   }
 
-  /** A resource and the resources around it, the outermost first; empty if there is none. */
+  /** A resource and its containers, the outermost first; empty if there is no such resource. */
   public static List<Element> path(Element cib, String id) {
     List<Element> path = new ArrayList<>();
     for (Element top : resources(cib).children()) {
@@ -116,7 +115,7 @@ public final class CibFragments {
     };
   }
 
-  /** A name and value in a set of {@code owner}, in the place where the name stands already. */
+  /** A set fragment for {@code owner} that sets a value. An existing pair keeps its place. */
   public static Element attribute(Element owner, String setName, String name, String value) {
     ImmutableList<Element> sets = owner.children(setName);
     for (Element set : sets) {
@@ -129,7 +128,7 @@ public final class CibFragments {
     return Element.of(setName, "id", setId).plus(NvPair.of(pairId(setId, name), name, value));
   }
 
-  /** The element that holds a name and value in a set of {@code owner}, if there is one. */
+  /** The {@code <nvpair>} with this name in a set of {@code owner}, if there is one. */
   public static Optional<Element> pair(Element owner, String setName, String name) {
     return owner.children(setName).stream()
         .flatMap(set -> NvPair.named(set, name).stream())
@@ -142,7 +141,7 @@ public final class CibFragments {
     return set + "-" + name.replaceAll("[^\\p{L}0-9_.-]", ".");
   }
 
-  /** The edit that gives a node a transient attribute, or takes it away. */
+  /** The edit that sets a transient attribute of a node, or deletes it if the value is empty. */
   public static Element transientAttribute(
       Element cib, String node, String attribute, Optional<String> value) {
     String kind = UtilizationAttributes.set(attribute);
@@ -194,7 +193,7 @@ public final class CibFragments {
     return false;
   }
 
-  /** Whether a set of pairs always counts, lasts, and is no reference to another. */
+  /** Whether a set has no rule, is no reference, and is not maintained by the cluster. */
   public static boolean isPlainSet(Element set) {
     return set.has("id") && set.child("rule").isEmpty() && !ConfigurationFile.isSetOfCluster(set);
   }

@@ -16,17 +16,17 @@ import java.util.Set;
 public final class Forecast {
   private Forecast() {}
 
-  /** The steps that follow the running operations. */
+  /** The plan of the steps that follow the running operations. */
   public static Plan plan(Element cib, long nowEpochSeconds, Origin origin) {
     return previewing(nowEpochSeconds, origin).plan(withLedger(cib));
   }
 
-  /** The same plan, with the reasons for its scores. */
+  /** The plan of the steps that follow the running operations, with reasons for its scores. */
   public static Plan explained(Element cib, long nowEpochSeconds, Origin origin) {
     return previewing(nowEpochSeconds, origin).explaining().plan(withLedger(cib));
   }
 
-  /** The CIB of a running cluster after the running operations. */
+  /** The CIB of a running cluster as it will be after the running operations. */
   public static Element afterwards(Element cib, long nowEpochSeconds) {
     return RunningOperations.removed(
         RunningOperations.any(cib)
@@ -46,7 +46,7 @@ public final class Forecast {
     return Services.busy(cib, live(cib, nowEpochSeconds, Origin.LIVE));
   }
 
-  /** The digests in a saved CIB may be those of masked parameters. */
+  /** Previews restarts only for a live CIB: a saved CIB's digests may be of masked parameters. */
   private static LivePlan previewing(long now, Origin origin) {
     return origin == Origin.LIVE ? planner(now, origin).previewing() : planner(now, origin);
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Names and values as a command line has them. */
+/** Converts between maps and the {@code NAME=VALUE} words of a command line. */
 public final class Pairs {
 
   private Pairs() {}
@@ -39,7 +39,7 @@ public final class Pairs {
         .toList();
   }
 
-  /** The pairs that an element spells out without a condition. They need not be in effect. */
+  /** The pairs in an element's own sets without a rule. Other sets may override them. */
   public static ImmutableMap<String, String> of(Element owner, SetKind kind) {
     Map<String, String> values = new LinkedHashMap<>();
     owner.children(kind.tag()).stream()

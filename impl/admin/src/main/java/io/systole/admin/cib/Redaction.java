@@ -18,9 +18,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Removes secrets: by {@link SecretRule}, and wherever else their values appear. */
+/** Masks secrets: those that {@link SecretRule} finds, and every other copy of their values. */
 public final class Redaction {
-  /** Shorter values would hide ordinary words and numbers. */
+  /** The least length of a secret to search for. Shorter ones would match ordinary words. */
   private static final int SHORTEST = 4;
 
   /** The attributes of a CIB in which people and agents may repeat a secret. */
@@ -35,9 +35,7 @@ public final class Redaction {
 
   private final SecretRule rule;
 
-  /**
-   * @param further the names that are secret beside those of {@link SecretNames}
-   */
+  /** @param further matches further secret names, beside those of {@link SecretNames} */
   public Redaction(Predicate<String> further) {
     rule = new SecretRule(further);
   }
@@ -66,7 +64,7 @@ public final class Redaction {
     }
   }
 
-  /** A CIB without its secrets, which are learned, and without the digests that include them. */
+  /** Learns the secrets of a CIB, and returns it without them and without their digests. */
   public Element of(Element element) {
     learnAll(element);
     return hidden(element);
@@ -78,15 +76,15 @@ public final class Redaction {
   }
 
   /**
-   * A CIB that can still be planned, without the secrets in its parameters and free texts. The
-   * caller has to replace its digests. Ids and names stay, also if a password is the same word.
+   * A CIB with the secrets masked in its parameters and free texts, which can still be planned. The
+   * caller has to replace the digests. Ids and names stay, even if one equals a password.
    */
   public Element values(Element cib) {
     learnAll(cib);
     return hiddenValues(cib, false);
   }
 
-  /** A CIB that keeps its secrets, but does not repeat them in the reasons of failures. */
+  /** A CIB whose secrets are masked only in the exit reasons of operations. */
   public Element exitReasons(Element cib) {
     learnAll(cib);
     return hiddenReasons(cib);

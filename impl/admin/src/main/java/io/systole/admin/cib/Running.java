@@ -40,7 +40,7 @@ public final class Running {
         .findFirst();
   }
 
-  /** A node in any letter case. Fails if there is none. */
+  /** Finds a node by its name, ignoring case. Fails if there is none. */
   public static Node node(ClusterState cluster, String name) throws AdminException {
     Node node = cluster.node(name);
     if (node == null) {
@@ -80,7 +80,7 @@ public final class Running {
     return nodes(List.of(resource), false);
   }
 
-  /** In the order of the nodes. A bundle is on its hosts. */
+  /** The nodes where the instances are active, in node order. For a bundle, these are its hosts. */
   public static List<Node> nodes(List<Resource> instances, boolean promoted) {
     boolean onHosts = instances.getFirst().isBundle();
     return instances.stream()
@@ -99,7 +99,7 @@ public final class Running {
     return container == null ? Stream.of(node) : container.status().running().stream();
   }
 
-  /** How many primitives of a resource are active. One that migrates counts once. */
+  /** How many primitives of a resource are active. A migrating primitive counts once. */
   public static long count(ClusterState cluster, String id) {
     return named(cluster, id).stream()
         .flatMap(Running::primitives)

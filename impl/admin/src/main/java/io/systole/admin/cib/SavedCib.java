@@ -16,12 +16,12 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Reads and checks a CIB, or a part of one, that lies in a file. */
+/** Reads and checks a CIB, or a part of a CIB, that is saved in a file. */
 public final class SavedCib {
 
   private SavedCib() {}
 
-  /** The time at which a CIB is judged, in seconds since 1970: that of a saved one, or now. */
+  /** The time for which a CIB is evaluated, in seconds since 1970: its saved date, or now. */
   public static long now(Element cib) {
     long own = Values.leadingNumber(cib.attribute("execution-date", "")).orElse(0);
     return own != 0 ? own : Instant.now().getEpochSecond();
@@ -44,8 +44,8 @@ public final class SavedCib {
   }
 
   /**
-   * Why a CIB is refused that is valid neither by its own schema nor by a later one: the scheduler
-   * would pass over what it does not know, and its plan would mislead.
+   * The reason to refuse a CIB that is valid neither by its own schema nor by a later one. The
+   * scheduler would skip the unknown parts, so its plan would be misleading.
    */
   public static Optional<String> refusal(Element document) throws AdminException {
     if (!document.is("cib")) {

@@ -7,8 +7,8 @@ import io.systole.xml.Xml;
 import java.util.Optional;
 
 /**
- * Shows with each element what a user may do with it, in one of Pacemaker's three ways. Forms and
- * words are those of {@code cibadmin --show-access} of Pacemaker 2.1.5.
+ * Prints a CIB with a user's rights on each element, in one of Pacemaker's three formats. The
+ * output is that of {@code cibadmin --show-access} of Pacemaker 2.1.5.
  */
 public final class AccessView {
 
@@ -23,13 +23,13 @@ public final class AccessView {
     this.how = how;
   }
 
-  /** A way to show it. */
+  /** The format in which the rights are shown. */
   public enum How {
-    /** Each line in the colour of what may be done: green, blue, red. */
+    /** Each line is coloured: green if writable, blue if readable, red if denied. */
     COLOR,
-    /** A line of its own before what differs from the element around it. */
+    /** A marker line precedes each element whose access differs from its parent's. */
     TEXT,
-    /** A namespace for what differs from the element around it. */
+    /** A namespace prefix marks each element whose access differs from its parent's. */
     NAMESPACE;
 
     public static Optional<How> of(String word) {
@@ -77,7 +77,7 @@ public final class AccessView {
     out.append(reset()).append('\n');
   }
 
-  /** The start of a tag, without its end. */
+  /** An element's start tag without the closing bracket. */
   private static String opening(AccessTree here, boolean prefixed, boolean outermost) {
     String tag =
         Xml.write(here.element().withChildren(ImmutableList.of()).toBuilder().text("").build());

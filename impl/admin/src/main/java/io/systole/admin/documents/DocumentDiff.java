@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The patchset between two documents as Pacemaker's commands print it: in the order of the
- * document, with comments and with the order of attributes. Daemons use {@code Patchset}, which
- * knows neither and is faster.
+ * The patchset between two documents as Pacemaker's commands print it: in document order, including
+ * comments and the order of attributes. Daemons use {@code Patchset}, which ignores both and is
+ * faster.
  */
 public final class DocumentDiff {
-  /** Begins a comment with the position of the next change in a CIB, which has no comments. */
+  /** The prefix of an XML comment that gives the next change's position in a comment-free CIB. */
   static final String PLAIN_POSITION = " position without comments: ";
 
   static final ImmutableList<String> VERSION =
@@ -37,7 +37,7 @@ public final class DocumentDiff {
   /**
    * Makes {@code <diff format="2">}.
    *
-   * @param attributeOrder whether an attribute in another place counts as changed
+   * @param attributeOrder whether an attribute that has only moved counts as changed
    */
   public static Element between(Element before, Element after, boolean attributeOrder)
       throws AdminException {
@@ -75,7 +75,7 @@ public final class DocumentDiff {
         && places(after).size() == after.children().size();
   }
 
-  /** Where each child is. A comment is the same one only in the same place. */
+  /** The index of each child, by key. An XML comment's key includes its index. */
   private static Map<String, Integer> places(Element parent) {
     Map<String, Integer> places = new LinkedHashMap<>();
     for (int i = 0; i < parent.children().size(); i++) {
@@ -88,7 +88,7 @@ public final class DocumentDiff {
   private void compare(String path, Element before, Element after) {
     compareAttributes(path, before, after);
     Map<String, Integer> young = places(after);
-    // By its new place: a child as it was, and its rank among those that stay.
+    // The children that stay, by new index: the old element, and its old rank among them.
     record Kept(Element element, int rank) {}
     Map<Integer, Kept> kept = new TreeMap<>();
     List<Element> gone = new ArrayList<>();
@@ -103,7 +103,7 @@ public final class DocumentDiff {
             gone.add(old.is(Xml.COMMENT) ? at(deletion, kept.size()) : deletion);
           }
         });
-    // The position of a comment counts on the deletions before it, so those stay together.
+    // A comment's position depends on earlier deletions, so sibling deletions stay together.
     int first = gone.stream().anyMatch(each -> each.has("position")) ? deletions.size() : -1;
     int rank = 0;
     int plain = 0;

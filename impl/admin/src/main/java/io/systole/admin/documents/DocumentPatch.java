@@ -13,7 +13,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Applies what {@link DocumentDiff} or Pacemaker's {@code crm_diff} has made to a document. */
+/** Applies a patchset from {@link DocumentDiff} or Pacemaker's {@code crm_diff} to a document. */
 public final class DocumentPatch {
   /** The changes that have not been applied yet, by operation and path. */
   private final ListMultimap<String, Element> open =
@@ -21,7 +21,7 @@ public final class DocumentPatch {
 
   private DocumentPatch() {}
 
-  /** All changes or none: each has to find its element, and a digest has to be right. */
+  /** Applies all changes or none: each must find its element, and any digest must match. */
   public static Element apply(Element document, Element diff) throws AdminException {
     if (!diff.is("diff") || !diff.attribute("format", "").equals("2")) {
       throw new AdminException(
@@ -54,7 +54,7 @@ public final class DocumentPatch {
     return result;
   }
 
-  /** A patchset for a CIB, which holds no comments. */
+  /** The patchset without XML comments, for a CIB, which holds no comments. */
   public static Element withoutComments(Element diff) {
     List<Element> plain = new ArrayList<>();
     String position = "";

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Documents that a command is given. */
+/** Reads and digests the XML documents that are passed to a command. */
 public final class Documents {
 
   private Documents() {}
@@ -40,7 +40,7 @@ public final class Documents {
     }
   }
 
-  /** Reads what stands on the command line. */
+  /** Parses a document that is given on the command line. */
   public static Element parse(String text) throws AdminException {
     return withoutComments(parseCommented(text));
   }
@@ -64,7 +64,7 @@ public final class Documents {
                 .toList());
   }
 
-  /** The digest in a patchset. It leaves out who has written the document, and when. */
+  /** The digest for a patchset. It omits the attributes that record the last writer and time. */
   public static String digest(Element document) {
     return md5(
         Xml.write(document)

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  *     the resource and the ticket; else two resources, or more for a set
  * @param settings attributes of the constraint. The score of a location or colocation is {@code
  *     INFINITY} by default
- * @param chain whether each resource of a colocation depends on the next. Otherwise more than two
- *     stand as in a set of the CIB, where each depends on the one before it
+ * @param chain whether each resource of a colocation depends on the next. Otherwise three or more
+ *     resources are a set as in the CIB, where each depends on the previous resource
  */
 public record AddConstraint(
     Type type,
@@ -40,7 +40,7 @@ public record AddConstraint(
   static final String SCORE = "score";
   static final String SCORE_ATTRIBUTE = "score-attribute";
 
-  /** On a command line, these words may stand between the subjects. */
+  /** The filler words that may stand between the subjects on a command line. */
   private static final ImmutableSet<String> FILLERS =
       ImmutableSet.of("on", "with", "then", "needs");
 
@@ -89,7 +89,7 @@ public record AddConstraint(
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The closest request for an element. It may not express all of it. */
+  /** The edit that best reproduces an existing constraint. Some details may be lost. */
   public static AddConstraint of(Element constraint) throws AdminException {
     Type type = Type.named(constraint.name().replaceFirst("^rsc_", ""));
     Stream<String> members =
@@ -148,8 +148,8 @@ public record AddConstraint(
   }
 
   /**
-   * Exported files have the order of the set. They have fillers only beside a resource with such a
-   * name.
+   * The resources in the order of the CIB's set. Exported files have that order already. They use
+   * filler words only to protect a resource that is named like a filler word.
    */
   private List<String> setOrder(Draft draft) {
     if (type != Type.COLOCATION) {
@@ -164,12 +164,12 @@ public record AddConstraint(
     return subjects;
   }
 
-  /** Whether a resource has the name of a filler, and stands where one may. */
+  /** Whether a resource is named like a filler word, and would be mistaken for one. */
   public boolean needsFillers() {
     return !withoutFillers(subjects).equals(subjects);
   }
 
-  /** Whether its rule has quotes, which only a file takes as a part of a value. */
+  /** Whether the rule has quotes. Only a file reads them as a part of a value. */
   public boolean hasQuotedValue() {
     return rule.filter(NodeRule::hasQuotes).isPresent();
   }
@@ -234,7 +234,7 @@ public record AddConstraint(
         .list();
   }
 
-  /** A resource may have the name of a filler. Real fillers then keep it from being read as one. */
+  /** The subjects as words, with filler words for a chain or a resource named like a filler. */
   private List<String> subjectWords() {
     if (!needsFillers() && !(chain && type == Type.COLOCATION && subjects.size() > 2)) {
       return subjects;

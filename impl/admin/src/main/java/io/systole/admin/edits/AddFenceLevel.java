@@ -61,7 +61,7 @@ public record AddFenceLevel(
   }
 
   private String defaultId() {
-    // An id is shown everywhere, so it takes no part of a secret.
+    // An id is shown everywhere, so it must not contain a secret.
     String name = SecretRule.STANDARD.word(target.text()).replace("=" + SecretNames.HIDDEN, "");
     return CibFragments.pairId("level", name + "-" + index);
   }

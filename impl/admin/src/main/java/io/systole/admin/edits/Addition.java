@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Adds the objects of a file to a configuration. An object that exists becomes as in the file and
- * keeps its place, so a second addition changes nothing. All other objects stay.
+ * Adds the objects of a file to a configuration. An existing object takes the file's definition and
+ * keeps its place, so adding a file twice changes nothing. All other objects stay.
  */
 public final class Addition {
 
@@ -34,7 +34,7 @@ public final class Addition {
         edits.stream().flatMap(edit -> edit.creates().stream()).collect(toImmutableSet());
   }
 
-  /** The draft for the edits. It lacks the objects that they define. */
+  /** The draft for the file's edits: the configuration without the objects that they define. */
   public Draft draft(AgentCatalog agents) {
     Draft draft = Draft.replayingOn(cib, Optional.of(agents));
     for (Element resource : draft.objects(Draft.RESOURCES)) {
@@ -72,7 +72,7 @@ public final class Addition {
     return edited.cib();
   }
 
-  /** A container that the file defines releases its other members. An emptied one goes. */
+  /** Removes the resources that the file defines. Other members stay; emptied containers go. */
   private List<Element> withoutCreated(Element resource) {
     List<Element> children =
         resource.children().stream()
@@ -84,7 +84,7 @@ public final class Addition {
     return created.contains(resource.id()) || emptied ? Draft.members(rest) : List.of(rest);
   }
 
-  /** The file decides on the order of a group only if it defines all members. */
+  /** The file decides on the order of a group's members only if it defines all of them. */
   private void keepOrderOfMembers(Element before, Draft edited) throws AdminException {
     Element after = edited.resource(before.id());
     if (before.is("group")

@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Refuses parameters that are meant as addresses and cannot be any. Metadata has no type for them,
- * so their names decide. Host names pass.
+ * Refuses malformed IP addresses in parameters. Agent metadata has no address type, so the
+ * parameter's name decides which values are checked. Host names are accepted.
  */
 final class AddressRules {
 
   private static final String NETMASK = "cidr_netmask";
 
-  /** Parameters for addresses alone. */
+  /** The names of parameters that take only IP addresses. */
   private static final String OF_ADDRESSES =
       "(.*_)?(v?ip|ip_?addr(ess)?|ipv6addr)|gateway|broadcast";
 
-  /** These may also have a port, a URL or another kind of address. */
+  /** The names of parameters that may also take a port, a URL or another kind of address. */
   private static final String MAY_BE_ADDRESSES = "(.*_)?(addr|address|host|hostname)";
 
   private AddressRules() {}
@@ -81,14 +81,14 @@ final class AddressRules {
         .filter(_ -> hasMask && value.matches("(\\d+\\.){3}\\d+[:,; ].*"));
   }
 
-  /** Of resource-agents and fence-agents, only these take a network. Other agents are unknown. */
+  /** Whether a parameter refuses a network. Known only for resource-agents and fence-agents. */
   private static boolean takesNoNetwork(NewResource resource, String name) {
     return (resource.agent().isFenceDevice() || resource.agent().provider().equals("heartbeat"))
         && !List.of("portblock", "ipsec").contains(resource.agent().type())
         && !name.equals("alias_ip");
   }
 
-  /** Numbers with dots are no host name either, and a letter O among them is a slip. */
+  /** Whether a value is a mistyped IPv4 address: bad dotted numbers, or O or l for a digit. */
   private static boolean isWrongVersion4(String value) {
     boolean numeric = value.matches("[\\d.,; ]+") && value.replaceAll("\\d", "").length() > 1;
     boolean slip =

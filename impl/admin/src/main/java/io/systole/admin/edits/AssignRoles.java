@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * Gives a user or a group of the system exactly these roles of the access lists.
  *
- * @param name as the system has it
+ * @param name the name of the user or group in the operating system
  */
 public record AssignRoles(boolean group, String name, ImmutableList<String> roles)
     implements ConfigurationEdit {
@@ -56,7 +56,7 @@ public record AssignRoles(boolean group, String name, ImmutableList<String> role
                 roles.stream().distinct().map(role -> Element.of("role", "id", role)).toList()));
   }
 
-  /** The name is the id, unless it is taken or cannot be one. */
+  /** A new entry for the user or group. Its id is the name, unless that is taken or invalid. */
   private Element holder(Draft draft, String element) {
     String id = draft.freeId(name.matches("[\\p{L}_].*") ? name : "acl-" + name);
     Element holder = Element.of(element, "id", id);

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Makes a primitive or a group run on every node. Its constraints go to the clone.
+ * Makes a primitive or a group run on every node. The resource's constraints move to the clone.
  *
- * @param name of the clone; by default the id with {@code -clone}
+ * @param name the clone's id; by default {@code id} followed by {@code -clone}
  */
 public record CloneResource(
     String id, Optional<String> name, boolean promotable, ImmutableMap<String, String> meta)
@@ -48,7 +48,7 @@ public record CloneResource(
     Element clone = Element.of("clone", "id", draft.newId(name.orElse(id + "-clone")));
     draft.replaceResource(
         id, List.of(SettingWriter.added(draft, clone, SetKind.OPTIONS, all).plus(resource)));
-    // In a file, the constraints follow later and name what they mean.
+    // In a file, the constraints follow later and already name the intended resource.
     if (!draft.replays()) {
       ResourceReferences.redirectConstraints(draft, id, clone.id());
       ResourceReferences.notePatterns(draft, id, clone.id());
@@ -57,7 +57,7 @@ public record CloneResource(
     }
   }
 
-  /** Adds the meta-attributes of a promotable clone. One of its agents has to promote. */
+  /** Adds the meta-attributes of a promotable clone. At least one agent must be able to promote. */
   static void makePromotable(Map<String, String> meta, List<NewResource> agents)
       throws AdminException {
     if (!agents.isEmpty()
@@ -73,7 +73,7 @@ public record CloneResource(
             agents.stream().anyMatch(one -> one.metadata().hasAction(Task.NOTIFY.word()))));
   }
 
-  /** A monitor without a role does not run on the promoted instance. */
+  /** Adds monitors for the promoted role, since a monitor without a role skips that instance. */
   private static Element withPromotedMonitors(
       Draft draft, Element resource, List<NewResource> agents) throws AdminException {
     if (!resource.is("primitive")) {

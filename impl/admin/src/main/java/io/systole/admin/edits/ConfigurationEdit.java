@@ -20,7 +20,7 @@ public interface ConfigurationEdit extends Action<CibVersion> {
   /** The arguments of {@code systole} that have the same effect. */
   List<String> words();
 
-  /** The ids of the objects that it defines. An {@link Addition} replaces present ones. */
+  /** The ids of the objects that this edit defines. An {@link Addition} replaces existing ones. */
   default Set<String> creates() {
     return Set.of();
   }
@@ -33,7 +33,7 @@ public interface ConfigurationEdit extends Action<CibVersion> {
     return draft.cib();
   }
 
-  /** The cluster refuses the edits if its configuration has changed meanwhile. */
+  /** Records the edit. The cluster refuses it if the configuration has changed meanwhile. */
   @Override
   default CibVersion perform(Target target) throws AdminException {
     Lookalikes.notes(words()).forEach(target::note);

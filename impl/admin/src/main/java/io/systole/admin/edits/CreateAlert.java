@@ -13,7 +13,7 @@ import java.util.Set;
 /**
  * Adds an alert.
  *
- * @param path of its agent, on every node
+ * @param path the path of the alert agent, which is the same on every node
  * @param selected the kinds of events; empty for nodes, fencing and resources
  */
 public record CreateAlert(
@@ -31,7 +31,7 @@ public record CreateAlert(
   private static final ImmutableList<String> META =
       ImmutableList.of("enabled", "timeout", "timestamp-format");
 
-  /** The closest request for an element. It may not express all of it. */
+  /** The edit that best reproduces an existing alert. Some details may be lost. */
   public static CreateAlert of(Element alert) {
     return new CreateAlert(
         alert.id(),

@@ -21,7 +21,7 @@ import java.util.Set;
 /**
  * Adds a primitive.
  *
- * @param settings of a clone, the meta-attributes belong to the clone
+ * @param settings the resource's settings; if it is cloned, the clone gets the meta-attributes
  */
 public record CreateResource(
     String id,
@@ -31,15 +31,15 @@ public record CreateResource(
     ImmutableSet<Flag> flags)
     implements ConfigurationEdit {
 
-  /** Each is an option of the command. */
+  /** The options of the command {@code resource create} that take no value. */
   public enum Flag {
-    /** It runs on every node. */
+    /** The resource runs on every node. */
     CLONE,
-    /** It runs on every node, and one instance is promoted. */
+    /** The resource runs on every node, and one instance is promoted. */
     PROMOTABLE,
-    /** It gets the given operations alone, not those that its agent advises. */
+    /** The resource gets only the given operations, not those that its agent advises. */
     BARE,
-    /** Unknown and missing parameters pass. */
+    /** Unknown and missing parameters are accepted. */
     FORCE;
 
     public String option() {
@@ -76,7 +76,7 @@ public record CreateResource(
     } else {
       draft.put(Draft.RESOURCES, primitive);
     }
-    // An export has --bare, and a shell has to rebuild its configuration.
+    // Exported commands have --bare, and must rebuild their configuration when run in a shell.
     if (!unchecked && !flags.contains(Flag.BARE)) {
       UniqueParameters.check(draft, advice.orElseThrow(), settings.parameters().keySet());
     }
@@ -116,7 +116,7 @@ public record CreateResource(
       Element operations = advice.orElseThrow().operations(flags.contains(Flag.PROMOTABLE));
       primitive = primitive.plus(draft.withFreeIds(withGivenRole(operations)));
     }
-    // The first operation of a name and role changes the advised one. Further ones are added.
+    // The first given operation of a name and role changes the advised one. Others are added.
     Set<String> given = new HashSet<>();
     for (OperationSettings operation : settings.operations()) {
       boolean first =
@@ -127,7 +127,7 @@ public record CreateResource(
     return primitive;
   }
 
-  /** A monitor without a role would run beside the given one of the unpromoted role. */
+  /** Gives the advised monitor the role Unpromoted if the user's has it, or both would run. */
   private Element withGivenRole(Element advised) {
     Element monitor = advised.children().getFirst();
     Element unpromoted = monitor.with("role", "Unpromoted");

@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Deletes resources with their members, with containers that become empty, and all references. */
+/** Deletes resources, their members, containers that become empty, and all references to them. */
 public record DeleteResources(ImmutableList<String> ids) implements ConfigurationEdit {
 
   @Override
@@ -28,7 +28,7 @@ public record DeleteResources(ImmutableList<String> ids) implements Configuratio
     ResourceReferences.remove(draft, gone);
   }
 
-  /** Takes a resource out of its place. Returns it, or the container that held nothing else. */
+  /** Removes a resource. Returns it, or the outermost container that held nothing else. */
   static Element takeOut(Draft draft, String id) {
     List<Element> path = draft.path(id);
     int depth = path.size() - 1;

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A configuration that is being edited. An edit costs as much as the object that it touches. */
+/** A configuration that is being edited. An edit's cost depends only on the object it touches. */
 public final class Draft {
 
   static final String RESOURCES = "resources";
@@ -54,9 +54,7 @@ public final class Draft {
   private Element lastPut = Element.of("configuration");
   private boolean replays;
 
-  /**
-   * @param agents empty if no edit may ask an agent for its metadata
-   */
+  /** @param agents the installed agents; empty if no edit may ask an agent for its metadata */
   public Draft(Element cib, Optional<AgentCatalog> agents) {
     this.cib = cib;
     this.agents = agents;
@@ -67,8 +65,8 @@ public final class Draft {
   }
 
   /**
-   * A draft in which a file of commands builds a whole configuration. It begins with the bare nodes
-   * of a CIB. The file may name nodes and agents that do not exist here.
+   * A draft in which a file of commands builds a whole configuration. It begins with only the nodes
+   * of a CIB, without attributes. The file may name nodes and agents that do not exist here.
    */
   public static Draft forReplay(Element cib, Optional<AgentCatalog> agents) {
     Element nodes =
@@ -96,7 +94,7 @@ public final class Draft {
     return draft;
   }
 
-  /** A draft for an action. The target receives its notes. */
+  /** A draft for an action. The target receives the draft's notes. */
   public static Draft of(Target target, Element cib) {
     Draft draft = new Draft(cib, Optional.of(target.session().agentCatalog()));
     draft.referenced.addAll(target.sharedWithHidden());
@@ -120,7 +118,7 @@ public final class Draft {
         cib.children().stream().map(part -> part.is("configuration") ? edited : part).toList());
   }
 
-  /** The last object that some edits write. The section is left without their new objects. */
+  /** Runs edits and returns the last object written. Their new objects are then removed again. */
   public Element tryOut(String section, List<ConfigurationEdit> edits) throws AdminException {
     int before = section(section).size();
     lastPut = Element.of(section);
@@ -153,9 +151,7 @@ public final class Draft {
     return !referenced.isEmpty();
   }
 
-  /**
-   * Resolves the template and each {@code id-ref} of an element. Most have none, and need no CIB.
-   */
+  /** A resolver for an element's template and {@code id-ref}s. Most elements need no CIB for it. */
   References referencesOf(Element element) {
     return References.of(
         element.has("template") || References.idsUsedIn(element).findAny().isPresent()
@@ -163,7 +159,7 @@ public final class Draft {
             : element);
   }
 
-  /** Whether a resource's template, or a part of this name, lies where the user cannot see it. */
+  /** Whether a resource's template, or a referenced {@code part}, is hidden from the user. */
   boolean usesHidden(Element resource, String part) {
     References references = referencesOf(resource);
     return references.missingTemplate(resource).isPresent()
@@ -200,7 +196,7 @@ public final class Draft {
     touched.add(section);
   }
 
-  /** Puts any number of objects in the place of one. */
+  /** Replaces an object of a section by any number of objects, in the same position. */
   void replace(String section, Element object, List<Element> others) {
     String key = ConfigurationFile.key(object);
     if (others.size() == 1 && ConfigurationFile.key(others.getFirst()).equals(key)) {
@@ -216,7 +212,7 @@ public final class Draft {
     later.reversed().forEach(other -> section(section).put(ConfigurationFile.key(other), other));
   }
 
-  /** The resource and the resources around it, the outermost first; empty if there is none. */
+  /** A resource and its containers, the outermost first; empty if there is no such resource. */
   List<Element> path(String id) {
     Element top = section(RESOURCES).get(owners.getOrDefault(id, ""));
     return top == null ? List.of() : path(top, id);
@@ -248,7 +244,7 @@ public final class Draft {
     return path.getLast();
   }
 
-  /** Puts any number of resources in the place of one, at any depth. */
+  /** Replaces a resource, at any depth, by any number of resources in the same position. */
   void replaceResource(String id, List<Element> others) {
     List<Element> path = path(id);
     List<Element> replacement = others;
@@ -263,7 +259,7 @@ public final class Draft {
     replace(RESOURCES, path.getFirst(), replacement);
   }
 
-  /** The {@code <node>} of a node, in any letter case. */
+  /** The {@code <node>} with the given name, ignoring case. */
   Element node(String name) throws AdminException {
     Element listed = section("nodes").get(ConfigurationFile.key(Element.of("node", "uname", name)));
     if (listed != null) {
@@ -308,7 +304,7 @@ public final class Draft {
     return id;
   }
 
-  /** A new part of an object, with free ids at any depth. */
+  /** A copy of a new part of an object, in which each id is replaced by an unused id. */
   Element withFreeIds(Element part) {
     Element own =
         part.has("id") && !REFERENCES.contains(part.name())
@@ -323,7 +319,7 @@ public final class Draft {
     References.idsUsedIn(object).forEach(referenced::remove);
   }
 
-  /** The id of a remote node is that of its resource. */
+  /** The ids that an object defines. Nodes are skipped: a remote node has its resource's id. */
   private static Stream<String> ids(Element object) {
     return object
         .descendants()

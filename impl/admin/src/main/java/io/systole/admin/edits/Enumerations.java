@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks the attributes of constraints and operations that have few values. The schema refuses the
- * same ones, but only later, and without the place in a file.
+ * Checks the attributes of constraints and operations that allow only a few values. The schema
+ * refuses the same values, but later, and without naming the place in a file.
  */
 final class Enumerations {
 
@@ -26,7 +26,7 @@ final class Enumerations {
 
   private Enumerations() {}
 
-  /** An empty value removes a setting, and passes. */
+  /** Checks the settings. An empty value is accepted, because it removes a setting. */
   static void check(Map<String, String> settings) throws AdminException {
     for (Map.Entry<String, String> pair : settings.entrySet()) {
       for (Map.Entry<String, String> known : VALUES.entrySet()) {

@@ -13,7 +13,7 @@ public record GroupPosition(String group, Optional<String> before, Optional<Stri
     return new GroupPosition(group, Optional.empty(), Optional.empty());
   }
 
-  /** Puts primitives there. The group is created if it does not exist. */
+  /** Inserts primitives at this position. The group is created if it does not exist. */
   void insert(Draft draft, List<Element> primitives) throws AdminException {
     Optional<String> neighbour = before.or(() -> after);
     if (draft.path(group).isEmpty() && neighbour.isEmpty()) {

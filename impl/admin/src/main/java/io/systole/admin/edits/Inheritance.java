@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Gives a resource that leaves its group or clone the settings that it had from there. */
+/** Gives a resource that leaves its group or clone the settings that it has inherited so far. */
 final class Inheritance {
 
-  /** These options describe the container itself. */
+  /** The options that describe the container itself, and are not passed to a member. */
   private static final Pattern OF_CONTAINER =
       Pattern.compile(
           "clone-(max|node-max|min)|(promoted|master)-(node-)?max|globally-unique|notify|ordered"
@@ -26,7 +26,7 @@ final class Inheritance {
   private Inheritance() {}
 
   /**
-   * The member with the values of a container below its own.
+   * The member with a container's values added, at a lower priority than its own values.
    *
    * @param next the containers that the member enters; their settings count instead
    */

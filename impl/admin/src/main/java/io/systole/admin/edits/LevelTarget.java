@@ -8,7 +8,7 @@ import io.systole.xml.Element;
 import java.util.Map;
 
 /**
- * The nodes of a fencing level.
+ * The nodes to which a fencing level applies.
  *
  * @param text the name of a node, {@code ATTRIBUTE=VALUE}, or a regular expression
  */

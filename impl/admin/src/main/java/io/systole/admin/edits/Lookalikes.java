@@ -19,7 +19,7 @@ public final class Lookalikes {
   private static final String DASH = "[\\p{Pd}\\u2212&&[^-]]";
   private static final Pattern ANY = Pattern.compile(INVISIBLE + "|" + QUOTE + "|" + DASH);
 
-  /** A sentence may have quotes and dashes. A name, a path or an option in a value does not. */
+  /** Lookalikes in a value. Quotes and dashes pass in a sentence, not in a name, path or option. */
   private static final Pattern IN_VALUE =
       Pattern.compile(
           INVISIBLE
@@ -33,12 +33,12 @@ public final class Lookalikes {
 
   private Lookalikes() {}
 
-  /** The first one in a text, such as "a no-break space (U+00A0)". */
+  /** Describes the first lookalike in a text, such as "a no-break space (U+00A0)". */
   public static Optional<String> in(String text) {
     return first(ANY.matcher(text));
   }
 
-  /** Refuses settings that were probably copied from formatted text. No value is quoted. */
+  /** Refuses settings that were probably copied from formatted text. The error shows no value. */
   static void refuse(Map<String, String> settings) throws AdminException {
     for (Map.Entry<String, String> pair : settings.entrySet()) {
       Optional<String> mistake = mistake(pair.getKey(), pair.getValue());
@@ -51,7 +51,7 @@ public final class Lookalikes {
     }
   }
 
-  /** The same finding for each {@code NAME=VALUE} of a command line. */
+  /** A note for each {@code NAME=VALUE} of a command line that contains a lookalike. */
   static List<String> notes(List<String> words) {
     return words.stream()
         .map(word -> word.split("=", 2))

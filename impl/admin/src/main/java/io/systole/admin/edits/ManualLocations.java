@@ -16,9 +16,7 @@ public final class ManualLocations {
     return location.is("rsc_location") && location.id().startsWith("cli-");
   }
 
-  /**
-   * Adds a move or ban in place of earlier ones, and returns its id. A move ends a ban on its node.
-   */
+  /** Adds a move or ban, replacing earlier ones, and returns its id. A move ends its node's ban. */
   public static String put(Draft draft, Element location, String node) {
     List<Element> earlier =
         of(draft, location.attribute("rsc", "")).stream()
@@ -33,7 +31,7 @@ public final class ManualLocations {
     earlier.stream()
         .filter(one -> !one.id().equals(id))
         .forEach(one -> draft.remove(Draft.CONSTRAINTS, one));
-    // The earlier rule gives its ids up first.
+    // Remove the earlier rule first, so that its ids are free again.
     Element bare = location.with("id", id).withChildren(List.of());
     draft.put(Draft.CONSTRAINTS, bare);
     draft.put(
@@ -42,17 +40,14 @@ public final class ManualLocations {
     return id;
   }
 
-  /** Removes those of a resource, and returns their ids. */
+  /** Removes the moves and bans of a resource, and returns their ids. */
   public static List<String> clear(Draft draft, String resource) {
     List<Element> all = of(draft, resource);
     all.forEach(one -> draft.remove(Draft.CONSTRAINTS, one));
     return all.stream().map(Element::id).toList();
   }
 
-  /**
-   * Gives constraints that went to another resource the ids by which {@code crm_resource} finds
-   * them.
-   */
+  /** Renames moves and bans that now name another resource, so {@code crm_resource} finds them. */
   static void follow(Draft draft, String from, String to) {
     for (Element location : of(draft, to)) {
       String ban = BAN + from + "-on-";

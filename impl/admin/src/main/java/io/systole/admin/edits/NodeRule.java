@@ -21,19 +21,19 @@ public final class NodeRule {
 
   private NodeRule() {}
 
-  /** The text of a rule without the secrets that it compares. */
+  /** The text of a rule, with secret values masked. */
   public static String withoutSecrets(String text) throws AdminException {
     Element rule = parse(text, "rule");
     Element shown = Redacted.of(rule).get();
     return shown.equals(rule) ? text : text(shown);
   }
 
-  /** The {@code <rule>}, with ids that begin with {@code id}. */
+  /** Parses a text into a {@code <rule>} whose ids begin with {@code id}. */
   static Element parse(String text, String id) throws AdminException {
     return parse(text, words(text), id);
   }
 
-  /** The same for a line of a file. Old exports have quotes only where a value has them. */
+  /** Parses a rule from a file. In old exports, quotes are a part of the value. */
   static Element parseExported(String text, String id) throws AdminException {
     List<String> plain = Splitter.on(' ').omitEmptyStrings().splitToList(text);
     return plain.size() == words(text).size() ? parse(text, plain, id) : parse(text, id);

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /**
  * An operation as people write it: {@code monitor interval=10s timeout=20s}.
  *
- * @param values an empty value removes the setting. Names that begin with {@code OCF_} are
+ * @param values the settings; an empty value removes one. Names that begin with {@code OCF_} are
  *     parameters for the agent
  */
 public record OperationSettings(String name, ImmutableMap<String, String> values) {
@@ -50,7 +50,7 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
           "record-pending",
           "description");
 
-  /** These are written as meta-attributes, so that Pacemaker's schema accepts the CIB. */
+  /** The settings that are written as meta-attributes, so that Pacemaker's schema accepts them. */
   private static final ImmutableSet<String> META =
       FailurePolicy.OPTIONS.stream().map(OperationOption::word).collect(toImmutableSet());
 
@@ -112,7 +112,7 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
     Enumerations.check(own);
   }
 
-  /** Changes the one operation that is meant, or adds it. */
+  /** Changes the primitive's matching operation, or adds this operation if none matches. */
   Element setIn(Draft draft, Element primitive) throws AdminException {
     Optional<Element> meant = meant(primitive);
     if (meant.isEmpty()) {

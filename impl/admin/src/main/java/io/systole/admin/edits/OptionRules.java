@@ -10,14 +10,14 @@ import io.systole.cib.options.OptionScope;
 import java.util.Map;
 import java.util.Optional;
 
-/** Checks names and values against the table of options. An empty value removes, and passes. */
+/** Checks names and values against the table of options. An empty value (a removal) is accepted. */
 public final class OptionRules {
 
   private static final String FORCE = " --force accepts it.";
 
   private OptionRules() {}
 
-  /** Every name has to be an option. */
+  /** Checks the values, and fails on any name that is no option. */
   static void requireKnown(OptionScope scope, Map<String, String> values) throws AdminException {
     for (Map.Entry<String, String> pair : values.entrySet()) {
       if (!pair.getValue().isEmpty() && scope.find(pair.getKey()).isEmpty()) {
@@ -27,7 +27,7 @@ public final class OptionRules {
     requirePlausible(scope, values);
   }
 
-  /** People keep notes among meta-attributes, so an unknown name passes unless it is a typo. */
+  /** Accepts an unknown name unless it looks like a typo: people keep notes in meta-attributes. */
   static void requirePlausible(OptionScope scope, Map<String, String> values)
       throws AdminException {
     for (Map.Entry<String, String> pair :

@@ -35,7 +35,7 @@ final class Permissions {
         .anyMatch(one -> one.attribute("reference", one.attribute("xpath", "")).contains(id));
   }
 
-  /** An XPath in which comparisons with the id of a resource name another id. */
+  /** Replaces the resource id {@code from} by {@code to} in the comparisons of an XPath. */
   static String renamed(String path, String from, String to) {
     return path.replaceAll(
         "(@(?:id|rsc|with-rsc|first|then|template)\\s*!?=\\s*)(['\"])"
@@ -45,11 +45,11 @@ final class Permissions {
   }
 
   /**
-   * Adds a permission for each element that has left the reach of one.
+   * Adds a permission for each element that its former permission no longer covers.
    *
-   * @param renamed the new ids by the old ones
-   * @param joined resources that were put into a group. They take on the rights to it, but keep
-   *     their denials
+   * @param renamed the new id for each old id
+   * @param joined the resources that were put into a group. They take on the group's permissions,
+   *     but keep their denials
    */
   static void follow(Draft draft, Map<String, String> renamed, List<String> joined) {
     Set<String> entered =
@@ -92,8 +92,8 @@ final class Permissions {
   }
 
   /**
-   * Lets the permissions follow. Fails if a user then has another right to a part of a resource, or
-   * reads a value that was hidden.
+   * Adapts the permissions to an edit. Fails if a user's right to a part of a resource would still
+   * change, or if a user could read a value that was hidden.
    */
   static void keep(Draft draft, Map<String, String> renamed) throws AdminException {
     follow(draft, renamed, List.of());
@@ -150,7 +150,7 @@ final class Permissions {
     return kinds;
   }
 
-  /** The pairs that are hidden, or the others. The options of resources are not confidential. */
+  /** The hidden pairs if {@code denied}, else the visible ones. Resource options are skipped. */
   private static Set<Element> values(List<AccessTree> parts, boolean denied) {
     return parts.stream()
         .filter(part -> part.element().is(NvPair.TAG) && (part.access() == Access.DENIED) == denied)

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Keeps the references to resources right when these are renamed or deleted. */
+/** Updates the references to resources that are renamed or deleted. */
 final class ResourceReferences {
 
   private static final ImmutableSet<String> ATTRIBUTES =
@@ -43,7 +43,7 @@ final class ResourceReferences {
     ManualLocations.follow(draft, from, to);
   }
 
-  /** Makes the constraints alone name another id. */
+  /** Makes only the constraints name another id. */
   static void redirectConstraints(Draft draft, String from, String to) {
     rename(draft, Draft.CONSTRAINTS, from, to);
     ManualLocations.follow(draft, from, to);
@@ -80,8 +80,8 @@ final class ResourceReferences {
   }
 
   /**
-   * Removes all that names one of these ids. A fencing level goes as a whole: its other devices
-   * alone might not cut all power.
+   * Removes everything that names one of the ids. A fencing level is removed as a whole: its other
+   * devices alone might not cut all power.
    */
   static void remove(Draft draft, Set<String> ids) throws AdminException {
     Set<String> gone = new HashSet<>(ids);

@@ -23,7 +23,7 @@ public record ResourceSettings(
     ImmutableMap<String, String> utilization,
     ImmutableList<OperationSettings> operations) {
 
-  /** The settings that a resource has without a condition. */
+  /** The settings in a resource's own sets that have no rule. */
   public static ResourceSettings of(Element resource) {
     return new ResourceSettings(
         Pairs.of(resource, SetKind.PARAMETERS),
@@ -38,7 +38,7 @@ public record ResourceSettings(
     return parameters.isEmpty() && meta.isEmpty() && utilization.isEmpty() && operations.isEmpty();
   }
 
-  /** Whether a command line gives these settings again. */
+  /** Whether these settings can be written as a command line and parsed again unchanged. */
   public boolean survivesAsWords() {
     return Stream.of(parameters, meta, utilization)
             .flatMap(pairs -> pairs.keySet().stream())

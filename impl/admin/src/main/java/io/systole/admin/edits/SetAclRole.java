@@ -18,10 +18,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes a role of the access lists, or gives one other permissions.
+ * Creates a role of the access lists, or replaces the permissions of an existing role.
  *
- * @param permissions each {@code read}, {@code write} or {@code deny}, an equals sign, and an XPath
- *     or {@code id:ID}
+ * @param permissions the permissions, each as {@code read}, {@code write} or {@code deny}, an
+ *     equals sign, and an XPath or {@code id:ID}
  */
 public record SetAclRole(String id, ImmutableList<String> permissions)
     implements ConfigurationEdit {
@@ -30,7 +30,7 @@ public record SetAclRole(String id, ImmutableList<String> permissions)
   private static final String BY_ID = "id:";
   private static final Pattern PERMISSION = Pattern.compile("(?is)(read|write|deny)=((?:/|id:).*)");
 
-  /** The closest request for an element. A permission for a type of element becomes an XPath. */
+  /** The edit that best reproduces a role. A permission for an element type becomes an XPath. */
   public static SetAclRole of(Element role) {
     return new SetAclRole(
         role.id(), role.children().stream().map(SetAclRole::text).collect(toImmutableList()));

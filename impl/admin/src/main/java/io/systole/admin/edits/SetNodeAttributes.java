@@ -11,7 +11,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** Sets the lasting attributes and the capacity of a node. An empty value removes one. */
+/** Sets a node's permanent attributes and capacity. An empty value removes the setting. */
 public record SetNodeAttributes(
     String node, ImmutableMap<String, String> attributes, ImmutableMap<String, String> utilization)
     implements ConfigurationEdit {

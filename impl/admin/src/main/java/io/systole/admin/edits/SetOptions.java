@@ -17,7 +17,7 @@ import java.util.Set;
 /**
  * Sets cluster options or defaults.
  *
- * @param values an empty value removes the option
+ * @param values the options by name; an empty value removes the option
  * @param force whether names and values are accepted without a check
  */
 public record SetOptions(Scope scope, ImmutableMap<String, String> values, boolean force)

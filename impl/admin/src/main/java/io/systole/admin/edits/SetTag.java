@@ -10,9 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Makes a tag, or gives one other members. A constraint that names a tag applies to each member.
- */
+/** Creates a tag, or replaces its members. A constraint that names a tag applies to each member. */
 public record SetTag(String id, ImmutableList<String> members) implements ConfigurationEdit {
 
   public static SetTag of(Element tag) {

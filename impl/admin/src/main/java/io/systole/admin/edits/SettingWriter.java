@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Writes the settings of one element. A new value holds at all times and on all nodes. It goes into
- * no set that has a rule or that another element uses.
+ * Writes the settings of one element. A new value applies at all times and on all nodes, so it
+ * never goes into a set that has a rule. Sets that another element uses are avoided too.
  */
 public final class SettingWriter {
 
@@ -66,8 +66,8 @@ public final class SettingWriter {
   }
 
   /**
-   * Gives a parameter a value, and leaves no earlier one in the resource's sets. Other users of a
-   * set keep theirs.
+   * Sets a parameter, and leaves no earlier value in the resource's sets. Other users of a shared
+   * set keep the old value.
    */
   public static void replaceParameter(Draft draft, Element resource, String name, String value)
       throws AdminException {
@@ -111,7 +111,7 @@ public final class SettingWriter {
     SharedParts.keep(draft);
   }
 
-  /** Adds a set to a new element. An empty value stays. */
+  /** Adds a set to a new element. Empty values are written too. */
   static Element added(Draft draft, Element owner, SetKind kind, Map<String, String> values) {
     if (values.isEmpty()) {
       return owner;
@@ -131,7 +131,7 @@ public final class SettingWriter {
         .collect(toImmutableSet());
   }
 
-  /** The lasting sets of the element and of its template, in the order in which they count. */
+  /** The sets of the element and its template by precedence, without the cluster's own sets. */
   List<Element> ranked() {
     return sets.sets(references.withTemplate(owner), kind).stream()
         .filter(set -> !ConfigurationFile.isSetOfCluster(set))
@@ -156,7 +156,7 @@ public final class SettingWriter {
     return owner;
   }
 
-  /** An option keeps the name, old or new, under which it is set. */
+  /** The names to write for an option: the spellings already in use, old or new, if any. */
   private List<String> spellings(String name) {
     OptionScope scope =
         kind == SetKind.CLUSTER_OPTIONS ? OptionScope.CLUSTER : OptionScope.RESOURCE;
@@ -171,7 +171,7 @@ public final class SettingWriter {
 
   private void set(String name, String value) throws AdminException {
     Optional<Element> winner = winner(name);
-    // The other sets of cluster options belong to agents.
+    // Sets of cluster options other than the standard set belong to agents.
     Optional<Element> place =
         winner
             .filter(set -> isWritable(set, name))
@@ -213,7 +213,7 @@ public final class SettingWriter {
                     + ", which has a rule"));
   }
 
-  /** The first set with a name. Defaults for certain agents or operations stay exceptions. */
+  /** The first set that defines a name, ignoring defaults for certain agents or operations. */
   private Optional<Element> winner(String name) {
     return ranked().stream()
         .filter(set -> sets.values(set).containsKey(name) && !isException(set))
@@ -228,7 +228,7 @@ public final class SettingWriter {
             .anyMatch(one -> one.is("rsc_expression") || one.is("op_expression"));
   }
 
-  /** Releases of Pacemaker break a tie between sets in different ways, so the score decides. */
+  /** A new set with a distinct score, since Pacemaker's releases break ties in different ways. */
   private Element newSet(Optional<Element> winner) {
     Optional<Long> score =
         winner
@@ -253,8 +253,8 @@ public final class SettingWriter {
   }
 
   /**
-   * A set with a rule and a template keep their values. {@link SharedParts} serves other users of a
-   * set.
+   * Removes a setting, except from sets with a rule and from the template. {@link SharedParts}
+   * keeps the value for other users of a set.
    */
   private void remove(String name) throws AdminException {
     List<Element> children = new ArrayList<>();

@@ -8,17 +8,12 @@ import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Keeps an edit of a set, pair, rule or list of operations from reaching those that refer to it.
- */
+/** Keeps an edit of a shared set, pair, rule or operation list from affecting its other users. */
 final class SharedParts {
 
   private SharedParts() {}
 
-  /**
-   * Each {@code id-ref} whose element the draft has changed or removed becomes a copy of the old
-   * one.
-   */
+  /** Replaces each {@code id-ref} to a changed or removed element by a copy of the old element. */
   static void keep(Draft draft) throws AdminException {
     if (!draft.hasReferences()) {
       return;
@@ -54,9 +49,7 @@ final class SharedParts {
     return result.withChildren(children);
   }
 
-  /**
-   * A part with new ids, for another owner. It fails if that could show a hidden value to somebody.
-   */
+  /** Copies a part with new ids. Fails if the copy could show a hidden value to somebody. */
   static Element copy(Draft draft, Element part) throws AdminException {
     if (Permissions.hideFromSomebody(draft, part)) {
       throw new AdminException(

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps resources stopped while an action works. The cluster undoes the stop if its command is
- * gone. The stop also has an end, for a command that hangs.
+ * Keeps resources stopped while an action works. The cluster undoes the stop if the command that
+ * made it is gone. The stop also expires at {@code end}, in case the command hangs.
  */
 public record TemporaryStop(Instant end) {
 
@@ -25,9 +25,7 @@ public record TemporaryStop(Instant end) {
   /** The id of the set that {@link #standby} adds. No id of a resource begins with a hyphen. */
   public static final String STANDBY = PREFIX + "-standby";
 
-  /**
-   * Bans a resource from one node or from all. The ban of a cloned resource means its whole clone.
-   */
+  /** Bans a resource from one node or from all. Banning a cloned resource bans its whole clone. */
   public void ban(Draft draft, String id, Optional<String> node) {
     String own = draft.freeId(PREFIX + id);
     Element rule = rule(own, "-INFINITY");
@@ -61,9 +59,9 @@ public record TemporaryStop(Instant end) {
   }
 
   /**
-   * Moves members of one group into a copy of their group and clone, and stops them there. All that
-   * is ordered after a group stops with any of its members, but not with this copy. The members
-   * must not start outside their group, so this stop has no end.
+   * Moves members of one group into a copy of their group and clone, and stops them there. The
+   * resources that are ordered after the group would stop with any of its members, but they do not
+   * stop with the copy. The members must not start outside their group, so this stop never expires.
    */
   public static void setAside(Draft draft, List<String> ids) throws AdminException {
     List<Element> around = draft.path(ids.getFirst()).reversed();
@@ -72,7 +70,7 @@ public record TemporaryStop(Instant end) {
       content.add(draft.resource(id).plus(draft.withFreeIds(stopped(id, List.of()))));
     }
     for (Element container : around.subList(1, around.size())) {
-      // References keep the permissions of the inherited values.
+      // An id-ref, unlike a copy, keeps the permissions of the inherited values.
       Stream<Element> sets =
           container.children().stream()
               .filter(one -> !CibFragments.isResource(one))
@@ -87,7 +85,7 @@ public record TemporaryStop(Instant end) {
     draft.put(Draft.RESOURCES, content.getFirst());
   }
 
-  /** Stops all resources of a node. An update has no known duration, so this stop has no end. */
+  /** Stops all resources of a node. The stop never expires, as an update may take any time. */
   public static void standby(Draft draft, String node) throws AdminException {
     Element pair = NvPair.of(STANDBY + "-on", "standby", "true");
     Element set =
@@ -96,7 +94,7 @@ public record TemporaryStop(Instant end) {
     draft.put("nodes", draft.node(node).plus(set.plus(pair)));
   }
 
-  /** Removes the stops of a resource and its members, and returns their ids. */
+  /** Removes the temporary stops of a resource and its members, and returns their ids. */
   public static List<String> lift(Draft draft, String id) throws AdminException {
     List<String> lifted = new ArrayList<>();
     if (draft.resource(id).is("primitive")) {
@@ -118,7 +116,7 @@ public record TemporaryStop(Instant end) {
     return lifted;
   }
 
-  /** Undoes {@link #setAside} if {@code top} is its copy, and returns the id of that. */
+  /** Undoes {@link #setAside} if {@code top} is the copy it made, and returns the copy's id. */
   private static Optional<String> regroup(Draft draft, Element top) {
     Element undone = TemporaryChanges.undone(draft.cib(), top.id()::equals);
     if (undone.equals(draft.cib())) {
@@ -162,7 +160,7 @@ public record TemporaryStop(Instant end) {
         .plus(NvPair.of(PREFIX + id + "-role", "target-role", "Stopped"));
   }
 
-  /** A stop that outlasts a wait which begins now. */
+  /** A stop that expires just after a wait that begins now. */
   public static TemporaryStop lasting(long nowEpochSeconds, Duration wait) {
     return new TemporaryStop(Instant.ofEpochSecond(nowEpochSeconds + 1 + wait.toSeconds()));
   }

@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * Makes a cloned resource run once. References to the clone go to the resource.
  *
- * @param id of the clone or of its resource
+ * @param id the id of the clone or of its resource
  */
 public record Unclone(String id) implements ConfigurationEdit {
 

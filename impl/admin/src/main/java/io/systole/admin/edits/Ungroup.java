@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Takes a member out of its group, or dissolves a group. References to a group that ends go to its
- * only member, or are removed if it had several.
+ * Takes a member out of its group, or dissolves a group. References to a dissolved group go to its
+ * only member, or are removed if it had several members.
  */
 public record Ungroup(String id) implements ConfigurationEdit {
 

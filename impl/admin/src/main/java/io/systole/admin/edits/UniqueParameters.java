@@ -23,8 +23,9 @@ final class UniqueParameters {
   private UniqueParameters() {}
 
   /**
-   * Many agents mark optional parameters as unique without a reason. So all unique parameters have
-   * to be equal, and one of them has to be required.
+   * Fails if another resource of the agent has the same unique parameters. Many agents mark
+   * optional parameters as unique without a reason. So all unique parameters have to be equal, and
+   * one of them has to be required.
    *
    * @param changed the parameters that the edit has set
    */

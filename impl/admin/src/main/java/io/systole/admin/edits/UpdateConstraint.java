@@ -14,8 +14,9 @@ import java.util.Optional;
 /**
  * Changes the settings or the rule of a constraint. Its id, its resources and its place stay.
  *
- * @param settings an empty value removes one. A location also has {@code node}
- * @param rule takes the place of a location's rule or node
+ * @param settings the attributes to set, including a location's {@code node}; an empty value
+ *     removes one
+ * @param rule the rule that replaces a location's rule or node
  */
 public record UpdateConstraint(
     String id, ImmutableMap<String, String> settings, Optional<String> rule)
@@ -64,7 +65,7 @@ public record UpdateConstraint(
     type.requireSettings(Sets.filter(settings.keySet(), name -> !(locates && name.equals(NODE))));
   }
 
-  /** The score goes along when a node becomes a rule, or a rule a node. */
+  /** Replaces a location's node or rule. The score is carried over between the two forms. */
   private Element withPlace(Draft draft, Element location) throws AdminException {
     String node = settings.get(NODE);
     if (rule.isEmpty() && node == null) {
@@ -80,7 +81,7 @@ public record UpdateConstraint(
       return weighed.attribute("role").map(role -> named.with("role", role)).orElse(named);
     }
 
-    // The old tests give their ids up first.
+    // Remove the old rule first, so that its ids are free again.
     draft.put(Draft.CONSTRAINTS, bare);
     Element tests =
         draft.withFreeIds(
@@ -102,7 +103,7 @@ public record UpdateConstraint(
     return constraint.withChild(constraint.children().indexOf(own), with(own, name, value));
   }
 
-  /** A weight replaces the other one, and the kind of an ordering replaces its old score. */
+  /** Sets an attribute. Score and score-attribute replace each other, and kind replaces both. */
   private Element with(Element owner, String name, String value) {
     if (value.isEmpty()) {
       Element rest = owner.without(name);

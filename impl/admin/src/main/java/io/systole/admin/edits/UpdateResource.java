@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 /**
  * Changes the settings of a resource.
  *
- * @param settings an empty value removes the setting
- * @param added operations beside those of the same name
+ * @param settings the settings to change; an empty value removes the setting
+ * @param added the operations to add beside existing ones of the same name
  * @param force whether names and values are accepted without a check, and against the agent's
  *     verdict
  */
@@ -80,8 +80,8 @@ public record UpdateResource(
   }
 
   /**
-   * Copies the operations that an {@code id-ref} gives, and those of the template that the edit
-   * would hide.
+   * Gives the resource its own copies of the operations from an {@code id-ref}, and of the
+   * template's operations that the edit would override.
    */
   private Element withOwnOperations(Draft draft, Element resource) throws AdminException {
     if (draft.usesHidden(resource, "operations")) {

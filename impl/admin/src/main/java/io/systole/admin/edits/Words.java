@@ -24,7 +24,7 @@ final class Words {
     return present ? add(List.of(option)) : this;
   }
 
-  /** The sign keeps a value that begins with a minus from being read as an option. */
+  /** Adds an option. A value with a leading minus is joined by "=", or it would be an option. */
   Words value(String option, Optional<String> value) {
     return add(
         value
