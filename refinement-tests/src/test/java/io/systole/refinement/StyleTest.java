@@ -28,12 +28,14 @@ class StyleTest {
   private static final ImmutableList<String> MAY_READ_SETS =
       ImmutableList.of(
           "/cib/resources/",
+          "/cib/options/AttributeSets.java",
+          "/cib/options/SetKind.java",
           "/cib/configuration/",
           "/admin/edits/",
-          "/cib/check/Structure.java",
+          "/cib/check/StructureChecks.java",
           "/protocol/status/TransientAttributesWriter.java",
           "/protocol/status/WatchdogAttributes.java",
-          "/scheduler/simulate/Watchdog.java",
+          "/scheduler/simulate/WatchdogOption.java",
           "/admin/rules/RuleCheck.java",
           "/testing/cibs/ShortXml.java");
 

@@ -24,7 +24,9 @@ final class LiveView {
   private final ImmutableList<String> hints;
   private final Chronicle chronicle;
 
-  /** @param hints the lines to print below the status */
+  /**
+   * @param hints the lines to print below the status
+   */
   LiveView(LocalCluster cluster, Terminal terminal, ImmutableList<String> hints) {
     this.cluster = cluster;
     this.terminal = terminal;

@@ -37,7 +37,9 @@ public class Session implements AutoCloseable {
   private Optional<ProgressReporter> reporter = Optional.empty();
   private boolean awaitsAttributes;
 
-  /** @param file the node's configuration file */
+  /**
+   * @param file the node's configuration file
+   */
   public Session(Path file, Caller caller) {
     this.file = file;
     this.caller = caller;

@@ -59,7 +59,9 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
    */
   record Manner(boolean force, boolean deletes, Duration limit) {}
 
-  /** @param atOnce the action that makes the edit if nothing has to stop */
+  /**
+   * @param atOnce the action that makes the edit if nothing has to stop
+   */
   static CibVersion perform(
       Target target, ChangeStep.Rewrite edit, Action<CibVersion> atOnce, Manner manner)
       throws AdminException {

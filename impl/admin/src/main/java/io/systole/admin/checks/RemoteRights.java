@@ -58,7 +58,9 @@ public final class RemoteRights {
     }
   }
 
-  /** @param part a sample path, as nested elements, that the permission has to cover */
+  /**
+   * @param part a sample path, as nested elements, that the permission has to cover
+   */
   private record Permission(boolean write, String xpath, Element part) {
     String word() {
       return write ? "\"write=" + xpath + "\"" : "read=" + xpath;

@@ -35,7 +35,9 @@ public final class Redaction {
 
   private final SecretRule rule;
 
-  /** @param further matches further secret names, beside those of {@link SecretNames} */
+  /**
+   * @param further matches further secret names, beside those of {@link SecretNames}
+   */
   public Redaction(Predicate<String> further) {
     rule = new SecretRule(further);
   }

@@ -54,7 +54,9 @@ public final class Draft {
   private Element lastPut = Element.of("configuration");
   private boolean replays;
 
-  /** @param agents the installed agents; empty if no edit may ask an agent for its metadata */
+  /**
+   * @param agents the installed agents; empty if no edit may ask an agent for its metadata
+   */
   public Draft(Element cib, Optional<AgentCatalog> agents) {
     this.cib = cib;
     this.agents = agents;

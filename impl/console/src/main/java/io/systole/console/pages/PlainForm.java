@@ -32,7 +32,9 @@ record PlainForm(Visit visit, ActionType type) {
     return ACTIONS.contains(type.name());
   }
 
-  /** @param options makes the control of a field that is an option, not an argument */
+  /**
+   * @param options makes the control of a field that is an option, not an argument
+   */
   Html controls(Function<ActionField, Html> options) {
     return all(
         type.fields().stream()

@@ -44,7 +44,7 @@ final class AgentDescriptions {
   /** The agent's meta-data, if the order's result needs them. Never completes exceptionally. */
   CompletableFuture<Optional<AgentMetadata>> of(OperationOrder order) {
     OperationKey operation = order.operation();
-    if (Task.of(operation.name()) == Task.STOP) {
+    if (operation.task() == Task.STOP) {
       // Drop the cached meta-data: a resource is restarted after an update of its agent.
       known.remove(order.agent());
     }

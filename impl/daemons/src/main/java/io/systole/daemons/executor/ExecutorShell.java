@@ -179,7 +179,7 @@ final class ExecutorShell implements NodeExecutor {
   private boolean isChanging(String resource) {
     return Stream.ofNullable(state().resources().get(resource))
         .flatMap(known -> Stream.concat(known.running().stream(), known.waiting().stream()))
-        .anyMatch(call -> Task.of(call.operation().name()) != Task.MONITOR);
+        .anyMatch(call -> call.operation().task() != Task.MONITOR);
   }
 
   private void hinted(String resource, String evidence) {
@@ -222,7 +222,7 @@ final class ExecutorShell implements NodeExecutor {
 
     Element accepted = Element.of("accepted");
     String key = order.key().toString();
-    switch (Task.of(order.operation().name())) {
+    switch (order.operation().task()) {
       case CANCEL -> {
         ExecutorEvent event =
             new ExecutorEvent.CancelOrdered(

@@ -57,7 +57,7 @@ final class HostedRemoteNode {
 
   /** Makes a new connection, which joins the node if its daemon has an executor. */
   void connect(OperationOrder order, Runnable lost) {
-    boolean starts = Task.of(order.operation().name()) == Task.START;
+    boolean starts = order.operation().task() == Task.START;
     dial(new RemoteDialer(context, order, starts, Optional.of(join())), lost);
   }
 

@@ -11,7 +11,6 @@ import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Task;
 import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.ManagedResource;
 import io.systole.protocol.executor.OperationKey;
@@ -136,7 +135,7 @@ final class RemoteNodes {
 
   private CompletableFuture<AgentResult> begin(OperationOrder order) {
     String name = order.resource();
-    return switch (Task.of(order.operation().name())) {
+    return switch (order.operation().task()) {
       case START, MIGRATE_FROM -> connect(order);
       case MONITOR -> monitor(order);
       case MIGRATE_TO -> handOver(name);

@@ -135,7 +135,7 @@ final class RunningAgents {
     }
     CompletableFuture<Optional<AgentMetadata>> described = site.descriptions().of(call.order());
     CompletableFuture<AgentResult> result;
-    if (Task.of(call.operation().name()) == Task.RELOAD_AGENT) {
+    if (call.operation().task() == Task.RELOAD_AGENT) {
       result =
           described.thenCompose(
               known -> site.start().apply(call.order(), reload(agentCall, known)).result());

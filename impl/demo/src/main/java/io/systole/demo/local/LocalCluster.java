@@ -41,7 +41,9 @@ public final class LocalCluster implements AutoCloseable {
   private final Optional<Path> logsTo;
   private boolean closed;
 
-  /** @param logsTo the folder that gets a copy of the nodes' logs at the end, if any */
+  /**
+   * @param logsTo the folder that gets a copy of the nodes' logs at the end, if any
+   */
   public LocalCluster(LocalLayout layout, Optional<Path> logsTo) {
     this.layout = layout;
     this.power = new PowerSwitch(layout.cluster());

@@ -63,8 +63,10 @@ final class RecoveryDigest {
   }
 
   String of(Families.Family family, RecoveryOutcome outcome) {
+    // The digest is stored, so it must not depend on the name of a class.
+    String result = "Outcome[active=" + outcome.active() + ", promoted=" + outcome.promoted() + "]";
     // The instances of an anonymous clone swap their numbers, so equal facts count once.
-    Set<String> facts = new TreeSet<>(List.of(ofCluster, outcome.toString()));
+    Set<String> facts = new TreeSet<>(List.of(ofCluster, result));
     for (Resource member : family.members()) {
       Consumer<Object> fact = one -> facts.add(member.nameOnNodes() + " " + one);
       if (!member.top().orphan()) {

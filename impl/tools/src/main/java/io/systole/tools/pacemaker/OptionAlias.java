@@ -16,7 +16,9 @@ public final class OptionAlias extends Option {
   /** The long options of the expansion. The alias's value is appended to the last option. */
   private final ImmutableList<String> meaning;
 
-  /** @param argument the name of the alias's value; empty if the alias takes no value */
+  /**
+   * @param argument the name of the alias's value; empty if the alias takes no value
+   */
   OptionAlias(String letter, String name, String argument, ImmutableList<String> meaning) {
     super(letter.isEmpty() ? null : letter, name, !argument.isEmpty(), description(meaning));
     this.meaning = meaning;

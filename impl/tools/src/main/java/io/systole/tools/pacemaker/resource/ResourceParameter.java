@@ -36,7 +36,9 @@ final class ResourceParameter {
   private final String name;
   private final SetKind kind;
 
-  /** @param option the option whose value is the parameter's name */
+  /**
+   * @param option the option whose value is the parameter's name
+   */
   ResourceParameter(ResourceRequest request, String option) {
     this.request = request;
     this.answer = request.answer();
