@@ -6,12 +6,12 @@ import io.systole.admin.shell.Shell;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The votes that the running Corosync counts, and those that it needs and expects. */
+/** The vote counts of the running Corosync: present, needed for quorum, and expected. */
 public record CorosyncVotes(int present, int quorum, int expected) {
 
-  /** Asks the Corosync of a machine. */
+  /** Reads the votes from {@code corosync-quorumtool} on a machine. */
   public static CorosyncVotes of(Shell machine) throws AdminException {
-    // The status is not 0 without quorum.
+    // Without quorum, the command exits with a nonzero status.
     String text = machine.must("corosync-quorumtool -s 2>&1 || true");
     return new CorosyncVotes(
         number(text, "Total votes"), number(text, "Quorum"), number(text, "Expected votes"));

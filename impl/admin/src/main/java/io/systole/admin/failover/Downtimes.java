@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How long each service is down during some played steps. */
+/** Estimates how long each service is down during a sequence of simulated steps. */
 public final class Downtimes {
-  /** Of the steps before the return of a service, so many are searched for unmeasured ones. */
+  /** The most steps before a service's return that are searched for unmeasured steps. */
   private static final int MAX_CHAIN = 200;
 
   private static final int MAX_UNMEASURED = 8;
@@ -37,17 +37,17 @@ public final class Downtimes {
   }
 
   /**
-   * For a service that is down already: until it works. Empty if no step brings it back.
+   * The time until a service that is down works again. Empty if no step brings it back.
    *
-   * @param detectionMillis passes before the first step
+   * @param detectionMillis the time that passes before the first step
    */
   public Optional<Estimate> untilBack(Resource service, long detectionMillis) {
     return last(service).map(end -> estimate(-detectionMillis, end));
   }
 
   /**
-   * For a service that works: from its first stop until it works again. Empty unless there are
-   * both. A clone lives through the stop of an instance.
+   * The time from the first stop of a working service until it works again; empty if either step is
+   * missing. For a clone or bundle, only a demotion counts as a stop.
    */
   public Optional<Estimate> ofInterruption(Resource service) {
     Optional<Long> from =
@@ -58,7 +58,7 @@ public final class Downtimes {
         last(service).filter(end -> end.toMillis() >= begin).map(end -> estimate(begin, end)));
   }
 
-  /** A clone works with its first instance, and a group with its last member. */
+  /** The step that restores a service: a clone's first instance, or a group's last member. */
   private Optional<Timed> last(Resource service) {
     Comparator<Timed> order = Comparator.comparingLong(Timed::toMillis);
     Resource content = service.isBundle() ? service.content() : service;
@@ -97,7 +97,7 @@ public final class Downtimes {
             .collect(ImmutableList.toImmutableList()));
   }
 
-  /** A step, and backwards each one for which the last has waited. */
+  /** A step and the chain of steps that it has waited for, the latest first. */
   private List<Timed> chain(Timed end, long fromMillis) {
     List<Timed> chain = new ArrayList<>();
     Optional<Timed> step = Optional.of(end);

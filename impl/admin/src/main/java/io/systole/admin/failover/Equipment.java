@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Which node can fence which, as the fencers read the configuration. */
+/** Finds the devices or the watchdog that can fence each node, as the fencers would. */
 public final class Equipment {
   private final Map<String, FencingConfiguration> byNode = new TreeMap<>();
   private final Optional<WatchdogWait> watchdog;

@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * An expected time, with its parts. The rest of it is that of operations.
+ * An expected outage and its parts. Operations take the remaining time.
  *
- * @param detectionMillis until the cluster notices the loss of a node
- * @param fencingMillis with the configured delays
+ * @param detectionMillis the time until the cluster notices the loss of a node
+ * @param fencingMillis the duration of the fencing, including the configured delays
  * @param unmeasured the steps that this cluster has never run, such as "the start of db". A default
- *     stands for each
+ *     duration is assumed for each
  */
 public record Estimate(
     long millis, long detectionMillis, long fencingMillis, ImmutableList<String> unmeasured) {
@@ -21,10 +21,10 @@ public record Estimate(
 
   private static final int MAX_NAMED = 3;
 
-  /** The times of a status are whole seconds, and short steps vary with the load. */
+  /** Times in the status are whole seconds, and short steps vary with the load. */
   private static final long TOLERANCE_MILLIS = 2_000;
 
-  /** The rest after the fencing has run for some time; empty if the fencing is overdue. */
+  /** The remaining outage after the fencing has run for some time; empty if it is overdue. */
   public Optional<Estimate> afterFencingFor(Duration elapsed) {
     long done = Math.clamp(elapsed.toMillis(), 0, fencingMillis);
     return fencingMillis > 0 && isOverdue(elapsed.toMillis(), fencingMillis)
@@ -42,7 +42,7 @@ public record Estimate(
         unmeasured.stream().map(visibility::names).distinct().collect(toImmutableList()));
   }
 
-  /** Whether a step has run so long that its expected time shows nothing about its end. */
+  /** Whether a step has run so long that its expected duration no longer predicts its end. */
   static boolean isOverdue(long elapsedMillis, long expectedMillis) {
     return elapsedMillis > expectedMillis + Math.max(TOLERANCE_MILLIS, expectedMillis / 4);
   }

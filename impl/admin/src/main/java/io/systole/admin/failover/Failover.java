@@ -12,10 +12,10 @@ import java.util.Optional;
  * Predicts whether a working service fails over if its node is lost now. For a service on several
  * nodes, it describes the node whose loss is worst.
  *
- * @param node the lost one; for a service in a guest or bundle, the host
- * @param to the nodes on which it would work afterwards; empty if it would stay down
- * @param outage empty if it would stay down
- * @param obstacle why it would stay down
+ * @param node the lost node; for a service in a guest or bundle, the host
+ * @param to the nodes on which the service would work afterwards; empty if it would stay down
+ * @param outage the expected downtime; empty if the service would stay down
+ * @param obstacle why the service would stay down
  */
 public record Failover(
     String service,

@@ -29,7 +29,7 @@ public record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count
   private static final ImmutableSet<Voting.Option> LOWERING =
       ImmutableSet.of(Voting.Option.LAST_MAN_STANDING, Voting.Option.ALLOW_DOWNSCALE);
 
-  /** Asks Corosync. Only it knows whether a quorum device votes now, and how many are needed. */
+  /** Asks Corosync, which alone knows the needed votes and whether a quorum device votes. */
   @FunctionalInterface
   public interface Count {
     CorosyncVotes votes() throws AdminException;
@@ -42,7 +42,7 @@ public record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count
   }
 
   /**
-   * The nodes without which the others have no quorum; empty if Corosync is silent.
+   * The nodes whose loss would cost the quorum; empty if Corosync does not answer.
    *
    * @param voters the nodes whose engine runs
    */
@@ -72,7 +72,7 @@ public record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count
     }
   }
 
-  /** Describes the loss of quorum, if there is one. Fails if Corosync is needed and silent. */
+  /** Describes the loss of quorum, if any. Fails if a needed query of Corosync fails. */
   public Optional<String> loss(ClusterState now, String node) throws AdminException {
     return loss(
         now.nodes().stream().filter(one -> one.isMember() && one.online()).map(Node::name).toList(),

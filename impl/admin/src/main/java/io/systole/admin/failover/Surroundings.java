@@ -7,9 +7,9 @@ import io.systole.node.config.NodeConfiguration;
 import java.util.Optional;
 
 /**
- * The facts of the engine on which a failover depends. The CIB does not have them.
+ * The facts about the engine on which a failover depends. The CIB does not contain them.
  *
- * @param detectionMillis after which the engine reports a lost node
+ * @param detectionMillis the time after which the engine reports a lost node
  * @param needed the nodes whose loss costs the quorum; empty if the votes are unknown
  */
 public record Surroundings(long detectionMillis, Optional<ImmutableList<String>> needed) {

@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The conditions under which each action succeeds, and takes as long as it last took in this
- * cluster. A node's own duration counts first, then that of another node, then that in a history.
+ * Simulation conditions: each action succeeds, and takes as long as it last took in this cluster.
+ * The duration comes from the same node, else from another node, else from an operation history.
  */
 public final class Timing implements Playthrough.Conditions {
   private static final long OPERATION_MILLIS = 1_000;
@@ -37,14 +37,14 @@ public final class Timing implements Playthrough.Conditions {
   private final Map<DurationSection.CallKind, Long> anywhere = new HashMap<>();
   private final Map<String, Integer> places = new HashMap<>();
 
-  /** By resource, operation and node, the time for which an operation has been running. */
+  /** How long each running operation has run, by resource, operation and node. */
   private final Map<List<String>, Long> elapsedMillis = new HashMap<>();
 
   public Timing(ClusterState cluster) {
     this(cluster, List.of());
   }
 
-  /** The running operations take only the rest of their time. */
+  /** Creates conditions in which the running operations take only their remaining time. */
   public Timing(ClusterState cluster, List<RunningOperation> running) {
     this.cluster = cluster;
     equipment = Suppliers.memoize(() -> new Equipment(cluster));

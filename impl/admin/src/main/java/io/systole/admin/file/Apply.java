@@ -29,11 +29,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Makes a file the configuration.
+ * The action that replaces the configuration with the content of a file.
  *
- * @param revertAfter the cluster undoes the change if a service that works now does not work then
- * @param force whether the file may bring errors that {@code verify} reports, and values that
- *     agents reject
+ * @param revertAfter the delay after which the cluster undoes the change if a service that works
+ *     now is down
+ * @param force whether to accept errors that {@code verify} reports, and values that agents reject
  */
 public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, boolean force)
     implements Action<Apply.Applied> {
@@ -97,7 +97,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     return new Applied(version, planned.changes(), planned.foreignNodes(), planned.revert());
   }
 
-  /** The target's CIB with another whole configuration. The parts that programs keep stay. */
+  /** The target's CIB with the wanted configuration. Parts that programs maintain are kept. */
   public static Element merged(Target target, Element wanted) {
     ConfigurationMerge merge =
         new ConfigurationMerge(target.cib(), wanted, !target.access().isLive());
@@ -130,7 +130,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     }
   }
 
-  /** Services that the file deletes or stops on purpose do not count. */
+  /** Guards the working services, except those that the file deletes or stops on purpose. */
   private static PendingRevert pendingRevert(Element before, Element after, Duration time) {
     ClusterState now = Services.present(before);
     Map<String, Boolean> working = Services.working(now);
@@ -144,7 +144,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     long deadline = now.now() + time.toSeconds();
     // The cluster recognises a new pending revert only by its values.
     boolean taken = PendingRevert.of(before).filter(old -> old.deadline() == deadline).isPresent();
-    // A service is followed by its primitives, since the file may put them into a new group.
+    // Services are matched by their primitives, since the file may put these into a new group.
     return new PendingRevert(
         taken ? deadline + 1 : deadline,
         then.resources().stream()

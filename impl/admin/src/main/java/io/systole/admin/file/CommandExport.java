@@ -34,7 +34,7 @@ import java.util.Optional;
 
 /**
  * Writes a configuration as commands. The commands for each object are tried on a draft. If they do
- * not give that object, it is written as XML, so nothing is lost.
+ * not reproduce the object, it is written as XML, so nothing is lost.
  */
 public final class CommandExport {
 
@@ -72,7 +72,7 @@ public final class CommandExport {
     Optional<List<ConfigurationEdit>> edits =
         tried(section, object, alone, false).or(() -> tried(section, object, alone, true));
     AddElement verbatim = new AddElement(section, object);
-    // Later objects refer to this one.
+    // Later objects may refer to this object, so the draft must contain it.
     verbatim.edit(trial);
     commands.addAll(edits.orElse(List.of(verbatim)));
   }
@@ -89,7 +89,7 @@ public final class CommandExport {
     }
   }
 
-  /** An empty word, or a name that begins with a minus, would be read as something else. */
+  /** Whether no word can be misread, as an empty word or a name with a leading minus would. */
   private static boolean isPlain(ConfigurationEdit edit) {
     return edit.words().stream()
         .noneMatch(word -> word.isEmpty() || word.matches("(?s)-[^-].*|=.*|\".*"));

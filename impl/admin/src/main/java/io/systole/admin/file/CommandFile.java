@@ -20,14 +20,14 @@ public final class CommandFile {
   private static final String SPECIAL = "$`|&;<>()";
 
   /**
-   * A command.
+   * One command of the file.
    *
-   * @param number of the line on which it begins, from 1
-   * @param places the line of each word
+   * @param number the line on which the command begins, from 1
+   * @param places the line number of each word
    */
   public record Line(int number, List<String> words, List<Integer> places) {
 
-    /** The line of the word that a message is about, or else the first line. */
+    /** The line of the word that an error message is about, or else the command's first line. */
     int numberFor(String message) {
       int best = 0;
       int found = number;
@@ -41,7 +41,7 @@ public final class CommandFile {
       return found;
     }
 
-    /** A message quotes a word, or a name or value in it. It may name that value's setting too. */
+    /** Scores how clearly a message refers to a word, or to a name or value in the word. */
     private static int weight(String word, String message) {
       List<String> plain = Splitter.on(' ').splitToList(message);
       if (message.contains("'" + word + "'") || (word.startsWith("-") && plain.contains(word))) {
@@ -114,7 +114,7 @@ public final class CommandFile {
     }
   }
 
-  /** Finds the mistakes of continued lines. No command begins with an option or a setting. */
+  /** Detects wrongly continued lines. No command begins with an option or a setting. */
   private void checkStart(String word, boolean atMargin, int place) throws AdminException {
     if (atMargin
         && word.equals("systole")
@@ -159,7 +159,7 @@ public final class CommandFile {
       }
       char next = take();
       if (quote == 0 ? next == '\'' || next == '"' : next == quote) {
-        // A forgotten quote pairs with the next one, so the first that spans lines is the mistake.
+        // A stray quote pairs with the next quote, so blame the first multi-line quotation.
         suspect = quote != 0 && opened < number && suspect == 0 ? opened : suspect;
         opened = number;
         quote = quote == 0 ? next : 0;

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A configuration in both forms of a file.
+ * A configuration in both file formats: XML and commands.
  *
- * @param xml a whole document
- * @param commands a line each
+ * @param xml a whole XML document
+ * @param commands one command per line
  */
 public record Export(String xml, List<String> commands) {
 

@@ -27,10 +27,10 @@ import java.util.Set;
 @FunctionalInterface
 public interface WantedConfiguration {
 
-  /** The wanted CIB. Commands build it on the nodes and the schema of the present one. */
+  /** The wanted CIB. A file of commands builds it on the target's nodes and schema. */
   Element on(Target target) throws AdminException;
 
-  /** Reads the edit of one command line. */
+  /** Parses one command line into an edit. */
   @FunctionalInterface
   interface Parser {
     ConfigurationEdit edit(List<String> words) throws AdminException;
@@ -56,7 +56,7 @@ public interface WantedConfiguration {
           name + " has more than " + (XmlLimits.FILE.maxBytes() >> 20) + " MiB",
           "Name a configuration.");
     }
-    // Byte order marks and the zeros of UTF-16 may precede the first sign.
+    // Byte order marks and the zero bytes of UTF-16 may precede the first character.
     String start = new String(bytes, 0, Math.min(bytes.length, 4096), StandardCharsets.ISO_8859_1);
     try {
       if (!start.matches("(?s)[\\s\\x00\\x80-\\xff]*<.*")) {
@@ -153,7 +153,7 @@ public interface WantedConfiguration {
     };
   }
 
-  /** Whether other commands of the file begin with the program's name, and this one does not. */
+  /** Whether this command lacks the prefix {@code systole} that other commands have. */
   private static boolean strays(CommandFile.Line line, List<CommandFile.Line> all) {
     return !line.words().getFirst().equals("systole")
         && all.stream().anyMatch(one -> one.words().getFirst().equals("systole"));

@@ -18,12 +18,13 @@ import java.util.stream.Collectors;
 /**
  * A failure and all that followed from it.
  *
- * @param number 1 for the newest, so it changes with each further incident
- * @param id of the event with which it began. It stays the same
- * @param noticed the time of that event
+ * @param number 1 for the newest incident, so the number changes with each further incident
+ * @param id the id of the incident's first event; unlike the number, it does not change
+ * @param noticed the time of the first event
  * @param tasks the work that still needs a person
- * @param plans those of its plans that a reachable node keeps, the oldest first
- * @param change an administrator's change that led to the failure, or the last one of its resource
+ * @param plans the incident's plans that a reachable node still keeps, the oldest first
+ * @param change the administrator's change that led to the failure, or else the last change of the
+ *     failed resource
  */
 public record Incident(
     int number,
@@ -37,10 +38,10 @@ public record Incident(
     ImmutableList<Source> plans,
     Optional<Timeline.Event> change) {
 
-  /** The action of a time in which no fencing and no operation of the incident ran. */
+  /** The action of a phase in which no fencing and no operation of the incident ran. */
   public static final String WAIT = "wait";
 
-  /** The action of such a time in an outage whose end is unknown. */
+  /** Replaces the action {@code wait} in an outage whose end is unknown. */
   public static final String UNKNOWN = "unknown";
 
   public static final String FENCE = "fence";
@@ -56,10 +57,10 @@ public record Incident(
    *
    * @param action {@code fence}, an operation such as {@code start}, {@link #WAIT}, {@link
    *     #UNKNOWN}, or {@link #DETECTION}, whose duration is the configured upper bound
-   * @param resource empty if it concerns a node
+   * @param resource empty if the phase concerns a node
    * @param node empty for a wait
-   * @param failure empty if it succeeded
-   * @param round of a notification, such as {@code pre-promote}
+   * @param failure empty if the step succeeded
+   * @param round the type of a notification, such as {@code pre-promote}
    */
   public record Phase(
       String action,
@@ -78,22 +79,23 @@ public record Incident(
     }
   }
 
-  /** The state of an outage. */
   public enum State {
     RESTORED,
     STILL_DOWN,
-    /** The service works, or was stopped or deleted. The journals do not have the time. */
+    /** The service works again, or was stopped or deleted, at a time that no journal has. */
     ENDED
   }
 
   /**
    * The time in which a service did not work.
    *
-   * @param undetectedMillis the longest time for which it may have been down before {@code since}
-   * @param millis from {@code since}; empty unless it was restored
-   * @param atMostMillis from {@code since}, if the end is unknown but was no later than this
-   * @param unobserved whether no node saw its beginning. {@code since} is the first start of a node
-   * @param shares they add up to {@code millis}
+   * @param undetectedMillis the longest time that the service may have been down before {@code
+   *     since}
+   * @param millis the duration from {@code since}; empty unless the service was restored
+   * @param atMostMillis an upper bound of the duration, if the exact end is unknown
+   * @param unobserved whether no node saw the outage begin; {@code since} is then the first start
+   *     of a node
+   * @param shares the parts of the outage, which add up to {@code millis}
    */
   public record Outage(
       String service,
@@ -105,7 +107,7 @@ public record Incident(
       boolean unobserved,
       ImmutableList<Share> shares) {
 
-    /** A sentence about its length. */
+    /** A sentence that states how long the service was down. */
     public String text() {
       return service
           + switch (state) {
@@ -125,12 +127,12 @@ public record Incident(
           };
     }
 
-    /** The earliest time of a loss that no node saw, or else {@code since}. */
+    /** The earliest possible beginning of an unobserved outage, or else {@code since}. */
     public Instant earliest() {
       return unobserved ? since.minusMillis(undetectedMillis) : since;
     }
 
-    /** From {@link #earliest} until the latest possible end. */
+    /** The time from {@link #earliest} until the latest possible end. */
     public OptionalLong longestMillis() {
       OptionalLong rest = millis.isPresent() ? millis : atMostMillis;
       return rest.isPresent() && unobserved
@@ -149,7 +151,7 @@ public record Incident(
   /**
    * A part of an outage.
    *
-   * @param action that of its phases, or {@link #OTHER_SERVICES}
+   * @param action the action of the phases in this part, or {@link #OTHER_SERVICES}
    */
   public record Share(String action, long millis) {}
 

@@ -23,7 +23,7 @@ final class IncidentDraft {
   final List<Incident.Task> tasks = new ArrayList<>();
   private final List<Downtime> downtimes = new ArrayList<>();
 
-  /** The decision for a fencing whose cause no journal has. */
+  /** The text of the decision to fence, if no journal has the event that caused it. */
   Optional<String> reason = Optional.empty();
 
   /** An outage that ends when its last missing resource works again. */
@@ -35,12 +35,12 @@ final class IncidentDraft {
     private final long undetectedMillis;
     private OptionalLong millis = OptionalLong.empty();
 
-    /** Whether it may have ended earlier, by an event that the journals lack. */
+    /** Whether the outage may have ended earlier, by an event that the journals lack. */
     boolean doubted;
 
     boolean unobserved;
 
-    /** Whether any of its resources was started, and not only found to run. */
+    /** Whether a resource of the service was started, and not only found running. */
     boolean started;
 
     Downtime(String service, Instant since, long undetectedMillis) {
@@ -53,7 +53,7 @@ final class IncidentDraft {
       return IncidentDraft.this;
     }
 
-    /** The clocks of two nodes may differ by more than a short outage. */
+    /** Ends the outage. Clock differences between nodes must not make its length negative. */
     void end(Instant time) {
       millis = OptionalLong.of(Math.max(0, Duration.between(since, time).toMillis()));
     }
@@ -75,7 +75,7 @@ final class IncidentDraft {
           phases.shares(service, since, known.orElse(0)));
     }
 
-    /** Its service has turned out to work all the time. */
+    /** Drops this outage, because the service turned out to have worked all the time. */
     void withdraw() {
       downtimes.remove(this);
     }
@@ -144,9 +144,7 @@ final class IncidentDraft {
     };
   }
 
-  /**
-   * The nodes may notice the loss of a node before they receive the result of its fencing by hand.
-   */
+  /** Finds a manual fencing that caused a node's loss. Its result may arrive after the loss. */
   private Optional<ClusterEvent.FencingEnded> fencingBefore(ClusterEvent.NodeLeft left) {
     return events.stream()
         .map(Timeline.Event::facts)

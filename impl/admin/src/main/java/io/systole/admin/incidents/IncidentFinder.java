@@ -25,12 +25,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sorts events into incidents. A lost node, a fencing and a failed operation begin one, unless they
- * continue one: by their cause, by their node, or by a service that is still down.
+ * Sorts events into incidents. A lost node, a fencing or a failed operation begins a new incident,
+ * unless its cause, its node or a service that is still down links it to an earlier incident.
  */
 final class IncidentFinder {
 
-  /** Evidence that is older than this has not caused the loss of its node. */
+  /** Evidence older than this is not taken as the cause of a node's removal from the view. */
   private static final Duration EVIDENCE_AGE = Duration.ofSeconds(3);
 
   private final List<IncidentDraft> drafts = new ArrayList<>();
@@ -39,20 +39,20 @@ final class IncidentFinder {
   private final Map<String, IncidentDraft> ofView = new HashMap<>();
   private final Map<String, Downtime> down = new HashMap<>();
 
-  /** The nodes that were lost or fenced, and have not returned. */
+  /** The incident of each node that was lost or fenced and has not returned. */
   private final Map<String, IncidentDraft> ofNode = new LinkedHashMap<>();
 
   private final Set<String> absent = new HashSet<>();
   private final Set<String> unfenced = new HashSet<>();
   private final Map<String, Instant> fencingSince = new HashMap<>();
 
-  /** The last evidence that a node is off, until the node leaves. */
+  /** By node, the last evidence that the node is off. It is kept until the node leaves. */
   private final Map<String, Event> evidence = new HashMap<>();
 
   /** The last failure that was not cleared, by resource and node. */
   private final Map<List<String>, Event> failures = new LinkedHashMap<>();
 
-  /** By operation and node, the incident of its last tolerated failure. */
+  /** The incident of the last tolerated failure, by operation and node. */
   private final Map<List<Object>, IncidentDraft> streaks = new HashMap<>();
 
   private final Tolerances tolerances;
@@ -60,17 +60,17 @@ final class IncidentFinder {
   private final PrecedingChanges changes;
   private final boolean lacksJournals;
 
-  /** The decisions with steps, by their plan and family. */
+  /** The decisions that have steps, by the time of their plan and their family. */
   private final Multimap<List<Object>, ClusterEvent.Decided> acting = ArrayListMultimap.create();
 
-  /** The last loss of all nodes, and the nodes that have been seen since. */
+  /** The incident of the last loss of all nodes. {@code seen} has the nodes seen since then. */
   private Optional<IncidentDraft> totalLoss = Optional.empty();
 
   private final Set<String> seen = new HashSet<>();
 
   private final Multimap<String, Event> failedMonitors = ArrayListMultimap.create();
 
-  /** The ids of the events by which nodes returned. */
+  /** The ids of the events that report the return of a node. */
   private final Set<String> returns = new HashSet<>();
 
   IncidentFinder(Timeline timeline) {
@@ -96,7 +96,7 @@ final class IncidentFinder {
     events.forEach(this::add);
   }
 
-  /** The incidents, the newest first. Call it once. */
+  /** The incidents, the newest first. Call this method only once. */
   ImmutableList<Incident> incidents(Remains remains) {
     ofNode.forEach(
         (node, draft) -> remains.ofNode(node, unfenced.contains(node)).ifPresent(draft.tasks::add));
@@ -166,12 +166,12 @@ final class IncidentFinder {
     down.values().forEach(one -> one.unobserved = true);
   }
 
-  /** A node that was away has not copied the results that a missing journal has. */
+  /** If journals are missing, a restarted node may lack the results that ended an outage. */
   private void started(Event event, String node) {
     if (lacksJournals) {
       down.values().stream().filter(one -> !one.unobserved).forEach(one -> one.doubted = true);
     }
-    // A quick boot changes no view, and a node that was never seen has left none.
+    // A quick reboot changes no view, and a node that was never seen has not left a view.
     if (!absent.contains(node) && ofNode.containsKey(node)) {
       returned(event, node);
     }
@@ -261,7 +261,7 @@ final class IncidentFinder {
             Incident.FENCE, Optional.empty(), target, begin, millis, failure, Optional.empty()));
     boolean _ = fencing.succeeded() ? unfenced.remove(target) : unfenced.add(target);
     if (!absent.contains(target)) {
-      // The resources of a silent remote node report no failure. Its connection does.
+      // An unresponsive remote node fails its connection's monitor, not those of its resources.
       Optional<Event> silence =
           failedMonitors.get(target).stream().filter(draft.events::contains).findFirst();
       interrupt(
@@ -272,7 +272,7 @@ final class IncidentFinder {
     }
   }
 
-  /** The tolerated failures in a row are one incident, unless they belong to an outage. */
+  /** Consecutive tolerated failures form one incident, unless they belong to an outage. */
   private void tolerated(Event event, ClusterEvent.FailureTolerated tolerated) {
     OperationEnded operation = tolerated.failure();
     List<Object> call = Tolerances.call(operation);
@@ -297,7 +297,7 @@ final class IncidentFinder {
     join(draft, event);
     adoptStops(draft, event, operation);
     if (operation.intervalMillis() > 0) {
-      // The monitors on a silent remote node fail together with that of its connection.
+      // The monitors on an unresponsive remote node fail together with its connection's monitor.
       long bound =
           failedMonitors.get(operation.node()).stream()
               .filter(other ->
@@ -327,7 +327,7 @@ final class IncidentFinder {
     }
   }
 
-  /** An operation has succeeded, or a notification has ended. */
+  /** Handles a successful operation, or a notification with any result. */
   private void ended(Event event, OperationEnded operation) {
     Optional<IncidentDraft> draft = ofService(operation.service()).or(() -> ofCause(event));
     if (draft.isPresent()) {
@@ -353,7 +353,7 @@ final class IncidentFinder {
     }
   }
 
-  /** The stop of a silent guest's machine ends resources that may have been down since before. */
+  /** Records the outages of a stop. The resources of a hung guest may have failed earlier. */
   private void stopped(IncidentDraft draft, Event event, OperationEnded operation) {
     Event first = draft.events.getFirst();
     boolean silent =
@@ -372,7 +372,7 @@ final class IncidentFinder {
     Interruption back =
         new Interruption(service, ClusterEvent.primitive(operation.resource()), promoted);
     plannedStops.restored(back);
-    // A remote node is in no view. It returns with the start of its connection.
+    // A remote node is in no view. It returns when its connection resource starts.
     if (ofNode.containsKey(operation.resource()) && !absent.contains(operation.resource())) {
       returned(event, operation.resource());
     }
@@ -384,7 +384,7 @@ final class IncidentFinder {
         downtime.doubted |= operation.call().copied();
         downtime.end(event.time());
         down.remove(service);
-        // A resource on a remote node may outlast all cluster nodes.
+        // A resource on a remote node may survive the loss of all cluster nodes.
         if (downtime.unobserved && !downtime.started) {
           downtime.withdraw();
         }
@@ -440,7 +440,7 @@ final class IncidentFinder {
     return find(down, service).map(Downtime::incident);
   }
 
-  /** A plan that recovers a service may interrupt the others of its family. */
+  /** The incident of another service of the family, whose recovery may cause this decision. */
   private Optional<IncidentDraft> ofFamily(Event event, ClusterEvent.Decided decided) {
     return decided.basis().filter(_ -> !down.isEmpty()).stream()
         .flatMap(basis -> acting.get(List.of(event.time(), basis.family())).stream())
@@ -448,7 +448,7 @@ final class IncidentFinder {
         .findFirst();
   }
 
-  /** The return of a node ends an incident; resources that move back are no part of it. */
+  /** The incident of an event's cause. Moves after a node's return belong to no incident. */
   private Optional<IncidentDraft> ofCause(Event event) {
     return event
         .cause()

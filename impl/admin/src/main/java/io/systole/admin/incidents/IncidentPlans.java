@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the kept plans of incidents. The scheduler records a decision right after its plan. */
+/** Finds the stored plans of incidents by time: a decision is recorded right after its plan. */
 final class IncidentPlans {
 
   /** The longest time between a plan and the events of its decisions. */
   private static final long DELAY_MILLIS = 5000;
 
-  /** The most decisions that are looked up, the newest first, and the most plans of a node. */
+  /** The limit both for the decisions looked up (newest first) and for the plans per node. */
   private static final int MAX_PLANS = 2000;
 
   private IncidentPlans() {}

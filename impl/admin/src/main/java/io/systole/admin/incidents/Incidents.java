@@ -19,7 +19,7 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
 
   public static Incidents read(Session session, Selection selection) throws AdminException {
     Incidents found = of(Timeline.read(session, selection), present(session));
-    // The journal of a DC has its decisions, so each of these nodes has just answered.
+    // These nodes have just answered, because the decisions came from their journals.
     List<String> nodes = IncidentPlans.nodes(found.incidents);
     if (nodes.isEmpty()) {
       return found;
@@ -44,7 +44,8 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
   /**
    * Finds the incidents of a timeline.
    *
-   * @param present empty if the cluster is stopped; the events alone decide on the tasks then
+   * @param present the current state; empty if the cluster is stopped, so that the tasks follow
+   *     from the events alone
    */
   public static Incidents of(Timeline timeline, Optional<ClusterState> present) {
     IncidentFinder finder = new IncidentFinder(timeline);
@@ -52,8 +53,8 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
   }
 
   /**
-   * The incident with this id. The return of a node may add an earlier event to an incident, so the
-   * id of each of its events finds it too.
+   * The incident with this id. The id of any event of an incident matches too, because a returning
+   * node may add an earlier first event.
    */
   public Optional<Incident> withId(String id) {
     return incidents.stream()

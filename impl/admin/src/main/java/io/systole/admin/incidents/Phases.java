@@ -21,7 +21,7 @@ final class Phases {
 
   private final List<Phase> all = new ArrayList<>();
 
-  /** By service and action. */
+  /** The time ranges in which operations ran, by service and action. */
   private final Table<String, String, RangeSet<Long>> ofServices = HashBasedTable.create();
 
   private final RangeSet<Long> fencing = TreeRangeSet.create();
@@ -39,7 +39,7 @@ final class Phases {
     add(phase, ofServices.row(service).computeIfAbsent(phase.action(), _ -> TreeRangeSet.create()));
   }
 
-  /** All phases in their order, with a wait for each moment of an outage that none has. */
+  /** All phases by time. Each gap in an outage is filled with a wait or an unknown phase. */
   ImmutableList<Phase> filling(List<Incident.Outage> outages) {
     RangeSet<Long> waits = TreeRangeSet.create();
     RangeSet<Long> unknown = TreeRangeSet.create();
@@ -61,7 +61,7 @@ final class Phases {
     return ImmutableList.sortedCopyOf(Comparator.comparing(Phase::begin), filled);
   }
 
-  /** Divides an outage. Of phases that overlap, those of its own service count. */
+  /** Divides an outage into shares. Where phases overlap, the service's own phase counts. */
   ImmutableList<Share> shares(String service, Instant since, long millis) {
     RangeSet<Long> rest = TreeRangeSet.create(List.of(span(since, millis)));
     Map<String, RangeSet<Long>> parts = new LinkedHashMap<>(ofServices.row(service));

@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The resources that a plan has stopped outside an incident. If a failure keeps them from coming
- * back, their outage has begun with that stop.
+ * The resources that a plan has stopped outside an incident. If a failure prevents their restart,
+ * their outage counts from that stop.
  */
 final class PlannedStops {
 
   private final Map<String, Event> byId;
 
-  /** The time of each plan with each service that it starts or promotes. */
+  /** Pairs of a plan's time and a service that the plan starts or promotes. */
   private final Set<List<Object>> returning = new HashSet<>();
 
   private final Map<Interruption, Event> stops = new LinkedHashMap<>();
@@ -32,9 +32,9 @@ final class PlannedStops {
   private final ListMultimap<String, Event> operations = ArrayListMultimap.create();
 
   /**
-   * A resource that is still missing.
+   * A stopped resource that is not back yet.
    *
-   * @param operations of its service, from its stop on
+   * @param operations the operations of the resource's service, from the stop on
    */
   record Stop(Interruption missing, List<Event> operations) {}
 
@@ -57,7 +57,7 @@ final class PlannedStops {
     }
   }
 
-  /** A stop whose decision no journal has may have been meant to last until this change. */
+  /** Forgets the stops without a known decision. They may have been wanted until this change. */
   void configurationChanged() {
     stops.values().removeIf(stop -> stop.cause().isEmpty());
   }
@@ -67,8 +67,8 @@ final class PlannedStops {
   }
 
   /**
-   * Removes and returns the stops that an operation of an incident concerns, the oldest first.
-   * Those are of its service, and after a failure of its whole family.
+   * Removes and returns the stops that an operation of an incident concerns, the oldest first: the
+   * stops of the operation's service, and after a failure those of its whole family.
    */
   List<Stop> take(Event event, OperationEnded operation) {
     List<Stop> taken = new ArrayList<>();

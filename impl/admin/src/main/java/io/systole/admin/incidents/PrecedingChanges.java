@@ -29,8 +29,8 @@ final class PrecedingChanges {
   }
 
   /**
-   * The change that caused a failed operation. Else it is the last one of its resource, unless an
-   * earlier incident names that. Call it for the oldest incident first.
+   * The change that caused a failed operation, or else the resource's last change unless an earlier
+   * incident names that change. Call this method for the oldest incident first.
    *
    * @param first the event with which an incident began
    */

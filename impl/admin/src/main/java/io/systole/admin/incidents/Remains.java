@@ -8,7 +8,7 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import java.util.Optional;
 
-/** Compares what the events leave open with the present state, and names the work that is left. */
+/** Names the work that incidents leave for a person, checked against the present state. */
 final class Remains {
 
   private final Optional<ClusterState> present;
@@ -41,7 +41,7 @@ final class Remains {
   /**
    * The task for a node that has not returned.
    *
-   * @param unfenced whether its last fencing has failed
+   * @param unfenced whether the node's last fencing has failed
    */
   Optional<Task> ofNode(String name, boolean unfenced) {
     Optional<Node> node = present.map(cluster -> cluster.node(name));

@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** The ignored failures that have delayed the report of a failed monitor. */
+/** The tolerated failures that have delayed the report of a failed monitor. */
 final class Tolerances {
 
-  /** The time by which a try may be late. */
+  /** The time by which a repeated monitor may be late. */
   private static final long SLACK_MILLIS = 1000;
 
   private final ListMultimap<List<Object>, Event> byCall = ArrayListMultimap.create();
@@ -25,12 +25,12 @@ final class Tolerances {
     }
   }
 
-  /** Names an operation on its node. */
+  /** The key that identifies an operation on a node. */
   static List<Object> call(OperationEnded one) {
     return List.of(one.resource(), one.node(), one.operation(), one.intervalMillis());
   }
 
-  /** The time from the first failure of its series to this one; 0 if it is the first. */
+  /** The time since the first failure in this failure's series; 0 for the first failure. */
   long millisBefore(Event event, OperationEnded failure) {
     Instant first = event.time();
     long tookMillis = failure.result().tookMillis();

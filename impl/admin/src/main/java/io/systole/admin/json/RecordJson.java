@@ -14,12 +14,12 @@ public final class RecordJson {
     return CanonicalJson.json(value, RecordJson::written);
   }
 
-  /** The same, with each part replaced as {@code shown} gives it. */
+  /** The JSON text on one line, after {@code shown} has been applied to each value. */
   public static String of(Record value, UnaryOperator<Object> shown) {
     return CanonicalJson.json(value, part -> written(shown.apply(part)));
   }
 
-  /** JSON has no infinite numbers. The largest finite one stands for them. */
+  /** Converts XML, and clamps infinite numbers, which JSON lacks, to the largest finite value. */
   private static Object written(Object part) {
     return switch (part) {
       case Element xml -> XmlTree.of(xml);

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.xml.Element;
 import java.util.Map;
 
-/** An XML element in the form that JSON output has. */
+/** An XML element as it appears in JSON output. */
 public record XmlTree(
     String name, Map<String, String> attributes, String text, ImmutableList<Element> children) {
 

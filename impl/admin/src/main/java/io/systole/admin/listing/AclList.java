@@ -16,11 +16,10 @@ import java.util.Comparator;
 /**
  * The access lists of a configuration.
  *
- * @param enabled whether they apply
+ * @param enabled whether the access lists are enforced
  */
 public record AclList(boolean enabled, ImmutableList<Entry> entries) {
 
-  /** The kinds of entries. */
   public enum Kind {
     ROLE,
     USER,
@@ -30,11 +29,11 @@ public record AclList(boolean enabled, ImmutableList<Entry> entries) {
   /**
    * A role with its permissions, or a user or group with its roles.
    *
-   * @param name of a user or group as the system has it; of a role its id
+   * @param name the system's name of a user or group, or the id of a role
    */
   public record Entry(Kind kind, String id, String name, ImmutableList<String> grants) {}
 
-  /** A caller to whom the lists apply may not see the option that enables them. */
+  /** Reads the lists. For a restricted caller they are enabled, even if the option is hidden. */
   public static AclList of(CibAccess access) throws AdminException {
     return of(access.query(""), access.askIfRestricted(new CibQuestion.Extent()).isPresent());
   }

@@ -11,7 +11,7 @@ public record AlertList(ImmutableList<Alert> alerts) {
   /**
    * One alert.
    *
-   * @param selected the kinds of events; empty for nodes, fencing and resources
+   * @param selected the kinds of events; empty means node, fencing and resource events
    */
   public record Alert(
       String id, String path, ImmutableList<String> recipients, ImmutableList<String> selected) {}

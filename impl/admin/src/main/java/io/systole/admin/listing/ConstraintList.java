@@ -22,7 +22,7 @@ public record ConstraintList(ImmutableList<Constraint> constraints) {
    * One constraint.
    *
    * @param subjects the resources, and the node or ticket
-   * @param rule on node attributes and dates, in words
+   * @param rule the rule on node attributes and dates, in words
    */
   public record Constraint(
       String id,
@@ -31,7 +31,7 @@ public record ConstraintList(ImmutableList<Constraint> constraints) {
       Optional<String> rule,
       ImmutableMap<String, String> settings) {
 
-    /** One line, without the id. */
+    /** The constraint as one line of text, without the id. */
     public String text() {
       String joiner =
           switch (kind) {
@@ -83,7 +83,7 @@ public record ConstraintList(ImmutableList<Constraint> constraints) {
     return new ConstraintList(found.build());
   }
 
-  /** A set depends on the next set, but a member of a set on the member before it. */
+  /** Dependents first: a set depends on the next set, but a member on the previous member. */
   private static ImmutableList<String> dependentsFirst(Element colocation) {
     return colocation.children("resource_set").stream()
         .flatMap(set ->

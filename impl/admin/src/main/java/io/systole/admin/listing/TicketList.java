@@ -15,7 +15,7 @@ public record TicketList(ImmutableList<Ticket> tickets) {
   /**
    * One ticket.
    *
-   * @param resources that need it
+   * @param resources the resources that need the ticket
    */
   public record Ticket(
       String id,

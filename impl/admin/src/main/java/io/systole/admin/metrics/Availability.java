@@ -20,7 +20,7 @@ final class Availability {
   private double counted;
   private double phaseBegan;
 
-  /** The cluster is in this state from now on. */
+  /** Records that the cluster is in this state from {@code now} on. */
   synchronized void observe(ClusterState cluster, double now) {
     count(now);
     ImmutableSortedMap<String, Boolean> next = Services.working(cluster);
@@ -43,7 +43,7 @@ final class Availability {
     down.keySet().retainAll(running.keySet());
   }
 
-  /** Nothing is known from now on, so no time is counted. */
+  /** Stops counting time, because the state of the cluster is unknown from {@code now} on. */
   synchronized void blind(double now) {
     count(now);
     working = ImmutableSortedMap.of();

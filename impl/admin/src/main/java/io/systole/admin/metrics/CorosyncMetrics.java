@@ -4,9 +4,9 @@ import com.google.common.base.Ascii;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Votes and links, as Corosync's own commands print them. */
+/** The metrics of votes and links, parsed from the output of Corosync's commands. */
 final class CorosyncMetrics {
-  /** Both have an exit status for a lost quorum or link. */
+  /** Both commands exit with an error after a loss of quorum or of a link, which is ignored. */
   static final String SCRIPT = "corosync-quorumtool -p || true; corosync-cfgtool -s || true";
 
   private static final String PREFIX = "ha_cluster_corosync_";

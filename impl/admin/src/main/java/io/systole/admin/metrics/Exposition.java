@@ -6,14 +6,14 @@ import com.google.common.collect.ImmutableSortedMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Collects samples. */
+/** Collects the samples of one scrape. */
 final class Exposition {
   private final Map<String, Map<String, Metrics.Sample>> families = new TreeMap<>();
 
   /**
-   * Adds a sample. Of two with the same labels the greater one counts.
+   * Adds a sample. Of two samples with the same labels, the greater value is kept.
    *
-   * @param labels names and values in turn
+   * @param labels alternating names and values
    */
   void add(String name, double value, String... labels) {
     ImmutableSortedMap.Builder<String, String> pairs = ImmutableSortedMap.naturalOrder();

@@ -19,7 +19,7 @@ public record Metrics(ImmutableList<Sample> samples) {
     }
   }
 
-  /** In the text format of Prometheus. */
+  /** The samples in the text format of Prometheus. */
   public String text() {
     StringBuilder text = new StringBuilder();
     String family = "";

@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Collects all metrics of a node. A part that does not answer is a metric, too. */
+/** Collects all metrics of a node. The success of each collector is a metric, too. */
 public final class NodeMetrics implements AutoCloseable {
   private final Path file;
   private final NodeConfiguration node;
@@ -34,7 +34,7 @@ public final class NodeMetrics implements AutoCloseable {
     boolean collect(Exposition out) throws AdminException, CorosyncConf.MalformedException;
   }
 
-  /** Reads the node of a session. Each scrape has a session of its own. */
+  /** Takes the node's configuration from the session. Each scrape opens its own session. */
   public NodeMetrics(Session session) throws AdminException {
     this.file = session.configurationFile();
     this.node = session.configuration();

@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Asks each node which devices it could use to fence a node, and has it try whether they answer.
- * The node keeps its power.
+ * Asks each node which devices it could use to fence a target, and has the node test that these
+ * devices answer. The target keeps its power.
  */
 public final class DeviceTests {
 
@@ -38,7 +38,7 @@ public final class DeviceTests {
   private final TreeSet<Use> broken = new TreeSet<>();
   private ImmutableList<FencingLevel> levels = ImmutableList.of(FencingLevel.ANY_DEVICE);
 
-  /** A device as one node uses it. */
+  /** A fence device together with the node that uses it. */
   public record Use(NodeName node, String device) implements Comparable<Use> {
 
     @Override
@@ -49,8 +49,8 @@ public final class DeviceTests {
   }
 
   /**
-   * @param timeout of each agent
-   * @param progress receives a line for each device as soon as it has answered
+   * @param timeout the timeout of each call of a fence agent
+   * @param progress receives a line for each device as soon as the device has answered
    */
   public DeviceTests(
       ClusterClient cluster, String target, Duration timeout, Consumer<String> progress) {
@@ -77,20 +77,20 @@ public final class DeviceTests {
     return ImmutableSortedMap.copyOf(working);
   }
 
-  /** The uses that have failed. */
+  /** The pairs of node and device whose test has failed. */
   public ImmutableSortedSet<Use> broken() {
     return ImmutableSortedSet.copyOf(broken);
   }
 
-  /** The levels by which the node is fenced. */
+  /** The fencing levels of the target. */
   public ImmutableList<FencingLevel> levels() {
     return levels;
   }
 
   /**
-   * Tests the devices of a node.
+   * Tests the devices with which a node could fence the target.
    *
-   * @param only the device to test; all if absent
+   * @param only the device to test; empty for all devices
    */
   public void run(String node, Optional<String> only) {
     Element known;
@@ -145,7 +145,7 @@ public final class DeviceTests {
     }
   }
 
-  /** Keeps the result for 'systole status'. */
+  /** Stores the result of a test for 'systole status'. */
   private void note(String device, boolean answers, String node) throws AdminException {
     long now = System.currentTimeMillis() / 1000;
     FenceDeviceTest.note(cluster, device, answers, node, now);

@@ -38,8 +38,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Takes a node out of service and puts it back. Each call opens a new connection, because the
- * daemons of this very node may have restarted.
+ * Takes a node out of service and puts it back. Each call opens a new connection, because the local
+ * daemons may have restarted.
  */
 public record Drain(Session session, String node, Duration limit) {
   public static final Duration DEFAULT_LIMIT = Duration.ofMinutes(10);
@@ -47,7 +47,7 @@ public record Drain(Session session, String node, Duration limit) {
   /**
    * The consequences of taking the node down.
    *
-   * @param obstacles why that must not be done now
+   * @param obstacles the reasons why the node must not go down now
    */
   public record Outlook(List<String> moves, List<String> obstacles) {}
 
@@ -63,10 +63,7 @@ public record Drain(Session session, String node, Duration limit) {
         services.moves(), Stream.concat(loss.stream(), services.obstacles().stream()).toList());
   }
 
-  /**
-   * The consequences for the services of the whole CIB, without the names that the user may not
-   * read.
-   */
+  /** The consequences for all services of the CIB, without names that the user may not read. */
   public static Outlook ofServices(CibView view, String node) throws AdminException {
     Visibility visibility = view.visibility();
     String _ = CibFragments.knownNode(visibility.seen(), node);
@@ -114,10 +111,10 @@ public record Drain(Session session, String node, Duration limit) {
   }
 
   /**
-   * Puts the node in standby or ends that, waits, and fails if a service has stopped working. It
-   * refuses a drain with obstacles unless that is forced.
+   * Begins or ends the node's standby, waits, and fails if a service has stopped working. A drain
+   * with obstacles is refused unless it is forced.
    *
-   * @param shown receives the consequences of a drain first
+   * @param shown receives the consequences before a drain begins
    */
   public Action<String> action(boolean drained, boolean force, Consumer<Outlook> shown) {
     return around(NodeActions.set(node, NodeActions.STANDBY, drained), drained, force, shown);
@@ -144,7 +141,7 @@ public record Drain(Session session, String node, Duration limit) {
         if (session.configuration().coordination().isPresent()) {
           target.call(() -> {
             awaitReplicas(force);
-            // Another node may have gone meanwhile.
+            // Check again, since another node may have left during the wait.
             requireSafe(force, _ -> {});
           });
         }
@@ -167,10 +164,7 @@ public record Drain(Session session, String node, Duration limit) {
     }
   }
 
-  /**
-   * The services of which the preview stops or demotes a part. It is no failure if these services
-   * stop working.
-   */
+  /** The services of which the preview stops or demotes a part. These may stop working. */
   private static Set<String> ending(Target target) throws AdminException {
     PlanPreview plan = target.plan();
     Set<String> primitives =
@@ -186,7 +180,7 @@ public record Drain(Session session, String node, Duration limit) {
 
   private void awaitMoves(Element cib, Set<String> ending, boolean drained, boolean force)
       throws AdminException {
-    // A node without a status has no attributes. A failure keeps a node in standby.
+    // An offline node has no attributes, and a failure can keep a node in standby.
     ClusterState after =
         await(state ->
             state.standby() == drained || (drained ? !state.online() : state.standbyOnFail()));

@@ -24,9 +24,9 @@ public final class NodeActions {
   private NodeActions() {}
 
   /**
-   * Sets a lasting attribute, and removes a value that was set until the node leaves. The end of a
-   * standby also releases a node that is held back, or that an update holds. Returns the node's
-   * name as the CIB spells it.
+   * Sets a permanent node attribute, and removes its transient value. Ending a standby also
+   * releases a node that is held after a fencing or by an update. Returns the node's name as the
+   * CIB spells it.
    */
   public static Action<String> set(String node, String attribute, boolean on) {
     return target -> {
@@ -53,8 +53,8 @@ public final class NodeActions {
   }
 
   /**
-   * A standby that ends with the session. Only one node has it at a time. It replaces a lasting
-   * standby, which the interrupted update of an older version leaves.
+   * A standby that ends with the session; only one node has it at a time. It replaces a permanent
+   * standby, which an interrupted update by an older version leaves behind.
    */
   public static Action<String> holdInStandby(String node) {
     return target -> {
@@ -74,7 +74,7 @@ public final class NodeActions {
     };
   }
 
-  /** Whether a node is in standby by anything else than {@link #holdInStandby}. */
+  /** Whether a node is in standby for another reason than {@link #holdInStandby}. */
   static boolean isInStandby(Element cib, String node) {
     Node found = Services.present(withoutHold(cib)).node(node);
     return found != null && found.standby();
@@ -90,7 +90,7 @@ public final class NodeActions {
     return TemporaryChanges.undone(cib, TemporaryStop.STANDBY::equals);
   }
 
-  /** For a preview only: the node asks to leave. */
+  /** For previews only: simulates that the node requests its shutdown. */
   public static Action<String> asIfStopping(String node) {
     return target -> {
       String name = CibFragments.knownNode(target.cib(), node);
@@ -103,7 +103,7 @@ public final class NodeActions {
     };
   }
 
-  /** A CIB in which a node has a lasting attribute. */
+  /** A copy of the CIB in which a node has a permanent attribute. */
   public static Element withAttribute(Element cib, String node, String name, String value)
       throws AdminException {
     Draft draft = new Draft(cib, Optional.empty());

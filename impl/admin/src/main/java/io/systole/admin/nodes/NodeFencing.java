@@ -68,7 +68,7 @@ public final class NodeFencing {
           "the cluster does not check that "
               + node
               + " is off. If it still runs, its services run twice, which can destroy their data");
-      // Their recovery is planned already, so the preview does not count it as an effect.
+      // The preview omits the recovery of these resources, because it is planned already.
       List<String> held = known.running().stream().map(Resource::configId).distinct().toList();
       target.concerns(held);
       if (!held.isEmpty()) {
@@ -82,7 +82,7 @@ public final class NodeFencing {
     };
   }
 
-  /** Empty where the votes are not known: outside the cluster's nodes, or without their states. */
+  /** Whether quorum survives the fencing; empty off a cluster node or for an offline target. */
   private static Optional<Boolean> keepsQuorum(Target target, String node) throws AdminException {
     Session session = target.session();
     if (!session.isNode()
@@ -103,9 +103,9 @@ public final class NodeFencing {
   }
 
   /**
-   * A request to have a node fenced.
+   * A request to fence a node.
    *
-   * @param timeout of each fence device that is configured with none
+   * @param timeout the timeout for each fence device that has no configured timeout
    */
   public static Element request(String target, String action, Duration timeout) {
     return Element.of(
@@ -118,15 +118,15 @@ public final class NodeFencing {
         Long.toString(timeout.toMillis()));
   }
 
-  /** Sends a {@code <fence>} request, and gives the result when the cluster knows it. */
+  /** Sends a {@code <fence>} request, and returns the result once the cluster knows it. */
   public static Element fence(Session session, Element request) throws AdminException {
     Element known = withKnownTarget(session, request);
     return succeeded(known, session.fence(known));
   }
 
   /**
-   * The same, as soon as the devices have done it. The target may be any machine that a device
-   * knows, also one that is not in the CIB.
+   * Sends a {@code <fence>} request, and returns as soon as the devices have finished. The target
+   * may be any machine that a device knows, even if it is not in the CIB.
    */
   public static void fenceAtOnce(Session session, Element request) throws AdminException {
     String target =

@@ -22,17 +22,17 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Rows of the table of options, in its order. */
+/** Selected rows of the table of options, in the table's order. */
 public record OptionList(ImmutableList<Entry> options) {
 
   /**
    * One option.
    *
-   * @param type as in the metadata of an agent, such as {@code boolean}
+   * @param type the type as in the metadata of an agent, such as {@code boolean}
    * @param defaultValue empty if the default depends on something else
-   * @param since the version of Pacemaker that had it first
-   * @param hasEffect false if it is only accepted
-   * @param present empty if no CIB was read, or if each fence device has its own value
+   * @param since the version of Pacemaker that introduced the option
+   * @param hasEffect false if the option is accepted but ignored
+   * @param present the current value; empty if no CIB was read, or if each fence device has its own
    */
   public record Entry(
       OptionScope scope,
@@ -52,23 +52,23 @@ public record OptionList(ImmutableList<Entry> options) {
       Optional<Present> present) {}
 
   /**
-   * The value in a CIB: of a cluster option, or of the defaults of resources or operations.
+   * The value of a cluster option, a resource default or an operation default in a CIB.
    *
-   * @param value empty if it is not set, so that the default applies
-   * @param origin where it is set, for people
+   * @param value empty if the option is not set, so that the default applies
+   * @param origin where the value is set, as readable text
    */
   public record Present(Optional<String> value, String origin) {}
 
   /**
    * Selects options.
    *
-   * @param words scopes, and present or older names; none for all options
+   * @param words scopes, and current or older names of options; empty for all options
    */
   public static OptionList of(List<String> words) throws AdminException {
     return of(words, (_, _) -> Optional.empty());
   }
 
-  /** The same with the values of a CIB. An option that access lists may hide has none. */
+  /** Selects options with their values in a CIB. Values that access lists may hide are empty. */
   public static OptionList of(List<String> words, CibAccess access) throws AdminException {
     Element cib = access.query("");
     boolean restricted = access.askIfRestricted(new CibQuestion.Extent()).isPresent();
@@ -108,7 +108,7 @@ public record OptionList(ImmutableList<Entry> options) {
     return new OptionList(entries.build());
   }
 
-  /** The present name of an option wins over an older one. */
+  /** Finds an option's value. A setting under the current name wins over an older name. */
   private static Present present(OptionDefinition facts, List<Setting> given) {
     return Stream.concat(Stream.of(facts.word()), facts.olderNames().stream())
         .flatMap(name -> given.stream().filter(one -> one.name().equals(name)))

@@ -28,14 +28,14 @@ import java.util.stream.Collectors;
 /** Finds the plan that has last decided on a resource or a node, and explains it. */
 final class DecisionFinder {
 
-  /** The most plans of each node among which the beginning of a change is sought. */
+  /** The most plans per node that are searched for the beginning of a change. */
   private static final int MAX_SEARCHED = 50;
 
   private static final int MAX_LISTED = 5;
   private static final int MAX_STEPS = 20;
   private static final int MAX_DEPARTURES = 3;
 
-  /** A plan that follows later than this is a new decision, even with the same goal. */
+  /** After a longer pause, a plan counts as a new decision, even with the same goal. */
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(30);
 
   private final LookBack past;
@@ -79,11 +79,11 @@ final class DecisionFinder {
   }
 
   /**
-   * The number of the newest plans that carry out one change. A move whose fencing or stop has
-   * ended is planned again as a mere start, and that plan no longer shows why it moves. A restart
-   * or a fencing has its reason in each plan.
+   * Counts the newest plans that carry out one change. After its fencing or stop, a move is planned
+   * again as a mere start, and that plan no longer shows the reason for the move. A restart or a
+   * fencing has its reason in each plan.
    *
-   * @param plans at least one, the newest first, with only the decisions on one subject
+   * @param plans at least one plan, the newest first, with only the decisions on one subject
    */
   static int lengthOfChange(List<Kept> plans) {
     int length = 1;
@@ -113,7 +113,7 @@ final class DecisionFinder {
         .list(new SnapshotQuery(millis, false, Optional.of(subject), order, limit));
   }
 
-  /** If the first plan of the change is damaged, the next one serves. */
+  /** Explains the first plan of the change, or the next plan if that file is damaged. */
   private Optional<PastReasons.Decision> decision(List<Kept> plans) throws AdminException {
     if (plans.isEmpty()) {
       return Optional.empty();
@@ -152,7 +152,7 @@ final class DecisionFinder {
     return new PastReasons.Decision(withFencings(kept, snapshot), departure.build(), reasons);
   }
 
-  /** The fencings of a plan are often the reason for its other steps. */
+  /** The plan with the subject's decisions and all fencings, which often cause other steps. */
   private Source withFencings(Kept kept, Snapshot snapshot) {
     ImmutableList<Snapshot.Decision> shown =
         snapshot.summary().decisions().stream()

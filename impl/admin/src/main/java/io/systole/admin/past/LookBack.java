@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 /** Finds the snapshot that shows the cluster at an earlier time. */
 public final class LookBack {
 
-  /** From each node, since the newest one may prove to be damaged. */
+  /** The number of snapshots listed per node, since the newest may be damaged. */
   private static final int CANDIDATES = 3;
 
   private static final int MAX_EVENTS = 10;
@@ -58,10 +58,10 @@ public final class LookBack {
   }
 
   /**
-   * The question for a time in any spelling of {@link TimeSpan#time}.
+   * The selection that ends at a time in any format of {@link TimeSpan#time}.
    *
-   * @param nodes those to ask; empty for all
-   * @param ssh whether ssh may reach a node that does not answer otherwise
+   * @param nodes the nodes to ask; empty for all
+   * @param ssh whether to use ssh for a node that does not answer otherwise
    */
   public static Selection when(String time, ZonedDateTime now, List<String> nodes, boolean ssh)
       throws AdminException {
@@ -74,7 +74,7 @@ public final class LookBack {
     return new Selection(new TimeSpan(Instant.EPOCH, at), nodes, List.of(), MAX_JOURNAL_BYTES, ssh);
   }
 
-  /** Asks the nodes for the last snapshot until the end of the selection. */
+  /** Asks the nodes for the last snapshot up to the end of the selection. */
   public static LookBack at(Session session, Selection selection) throws AdminException {
     Archive archive = Archive.of(session, selection);
     Instant at = selection.span().to();
@@ -116,7 +116,7 @@ public final class LookBack {
     return snapshot;
   }
 
-  /** The basis, with the gaps of all questions so far and with further notes. */
+  /** The basis of the answer, with the gaps of all queries so far and the given notes. */
   Moment moment(List<String> more) throws AdminException {
     ImmutableList.Builder<String> all = ImmutableList.<String>builder().addAll(notes);
     String dc = kept.summary().dc();
@@ -127,10 +127,10 @@ public final class LookBack {
   }
 
   /**
-   * The last snapshots of the nodes that were apart from the others. They may be newer than any of
-   * the partition that went on, but do not show what the cluster did.
+   * The last snapshots of nodes that were cut off from the others. These snapshots may be newer
+   * than those of the partition with quorum, but do not show what the cluster did.
    *
-   * @param candidates the newest first
+   * @param candidates the snapshots, the newest first
    */
   static List<Kept> cutOff(List<Kept> candidates) {
     Map<String, Kept> newest = new LinkedHashMap<>();
@@ -140,7 +140,7 @@ public final class LookBack {
         .toList();
   }
 
-  /** Whether a partition with quorum went on without the node of another snapshot. */
+  /** Whether {@code majority} had quorum without the node of {@code other}, which had none. */
   private static boolean excludes(Kept majority, Kept other) {
     return majority.summary().quorate()
         && !other.summary().quorate()

@@ -9,9 +9,9 @@ import java.time.Instant;
  * The basis of an answer about an earlier time.
  *
  * @param at the time that was asked for
- * @param source the last plan or state until then
- * @param since the last events between the two times, which the source does not show
- * @param notes sentences on what else limits the answer
+ * @param source the last plan or state up to that time
+ * @param since the last events between the source and {@code at}, which the source does not show
+ * @param notes sentences about further limits of the answer
  * @param gaps the nodes that could not be asked, and the files that could not be read
  */
 public record Moment(

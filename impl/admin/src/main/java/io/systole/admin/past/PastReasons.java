@@ -10,10 +10,10 @@ import java.util.Optional;
  * Why a resource was where it was at an earlier time, or why a node was treated as it was.
  *
  * @param then the answer that {@code why} would have given; empty if the resource was deleted by
- *     then, or if the decision is of that very moment
- * @param decision the last one until then that changed the resource, or fenced the node
- * @param plans the last ones until then with a step for it, the oldest first
- * @param next the first such plan after that time
+ *     then, or if {@code decision} explains the same plan
+ * @param decision the last decision up to that time that changed the resource, or fenced the node
+ * @param plans the last plans up to that time with a step for the subject, the oldest first
+ * @param next the first later plan with a step for the subject
  */
 public record PastReasons(
     Moment moment,
@@ -23,7 +23,7 @@ public record PastReasons(
     Optional<Source> next) {
 
   /**
-   * A plan with its reasons. Of several plans that carried out one change, it is the first.
+   * A plan with its reasons. If several plans carried out one change, this is the first.
    *
    * @param departure why the resource did not stay on its node
    */

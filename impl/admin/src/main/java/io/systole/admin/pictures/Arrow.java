@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 /**
  * An arrow between two boxes.
  *
- * @param label its lines
- * @param tooltip the ids of the elements that it stands for, or the empty string
+ * @param label the lines of the label
+ * @param tooltip the ids of the elements that the arrow stands for, or the empty string
  */
 record Arrow(End from, End to, List<String> label, Tone tone, boolean dashed, String tooltip) {
 
@@ -18,7 +18,7 @@ record Arrow(End from, End to, List<String> label, Tone tone, boolean dashed, St
 
   private static final int HEAD_LENGTH = 8;
 
-  /** A box, and the key of one of its rows or of the box itself. */
+  /** One end of an arrow: a box, and the key of one of its rows or of the box itself. */
   record End(String box, String part) {}
 
   record Point(double x, double y) {}
@@ -28,7 +28,7 @@ record Arrow(End from, End to, List<String> label, Tone tone, boolean dashed, St
   }
 
   /**
-   * Draws it.
+   * Draws the arrow.
    *
    * @param route at least two points
    * @param labelAt the upper left corner of the label

@@ -8,8 +8,8 @@ import java.util.List;
 /**
  * A box of a graph: a heading, rows with a state, and notes.
  *
- * @param key names it for arrows, and for a page's links as the attribute {@code data-id}
- * @param remark follows the heading in small letters
+ * @param key the box's id for arrows, and for a page's links as the attribute {@code data-id}
+ * @param remark small text after the heading
  * @param tone the colour of the heading and the border
  */
 record Box(
@@ -25,7 +25,7 @@ record Box(
   /**
    * A part of a box at which arrows can end.
    *
-   * @param name the empty string if the heading names it already
+   * @param name the empty string if the heading has the name already
    */
   record Row(String key, String name, String state, Tone tone) {}
 
@@ -42,7 +42,7 @@ record Box(
     return notesTop() + (notes.isEmpty() ? 0 : notes.size() * NOTE + 8);
   }
 
-  /** The height at which arrows to a row end, or to the heading if no row has this key. */
+  /** The y offset at which arrows end at a row, or at the heading if no row has this key. */
   double anchor(String part) {
     for (int i = 0; i < rows.size(); i++) {
       if (rows.get(i).key().equals(part) && !part.equals(key)) {

@@ -21,12 +21,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Resources as boxes with their nodes and locations, and other constraints as arrows. */
+/** Draws resources as boxes with their nodes and locations, and other constraints as arrows. */
 public final class ClusterDiagram {
 
   private static final String REMEDY = "Draw a part of it: systole diagram RESOURCE";
 
-  /** Further rows, notes and names of one box are only counted. */
+  /** Rows, notes and names of a box beyond these limits are shown only as a count. */
   private static final int MAX_ROWS = 40;
 
   private static final int MAX_NOTES = 6;
@@ -147,7 +147,7 @@ public final class ClusterDiagram {
         primitive.id(), name, state, nodes.containsKey(Role.FAILED) ? Tone.DOWN : Tone.GOOD);
   }
 
-  /** One line for all nodes that have the same score. */
+  /** The location constraints of a resource, with one line for all nodes of equal score. */
   private List<String> locations(Resource top) {
     SetMultimap<String, String> nodes = MultimapBuilder.linkedHashKeys().treeSetValues().build();
     for (ResourceGraph.Location one : graph.locations()) {

@@ -32,13 +32,13 @@ import org.eclipse.elk.graph.util.ElkGraphUtil;
  */
 final class GraphLayout {
 
-  /** A reader cannot follow more. */
+  /** A reader cannot follow a picture with more boxes. */
   static final int MAX_BOXES = 200;
 
   /** The time for a layout grows faster than the number of arrows. */
   static final int MAX_ARROWS = 600;
 
-  /** Above this, quicker algorithms take the place of those with the best result. */
+  /** With more arrows, faster algorithms replace those that give the best layout. */
   private static final int MAX_ARROWS_WITH_CARE = 100;
 
   private final ElkNode root = ElkGraphUtil.createGraph();
@@ -63,7 +63,7 @@ final class GraphLayout {
   /**
    * Lays out a graph. The same graph always gives the same drawing.
    *
-   * @param remedy what to do if the graph is too large
+   * @param remedy the advice to the user if the graph is too large
    */
   static Drawing of(List<Box> boxes, List<Arrow> arrows, Flow flow, String remedy)
       throws AdminException {

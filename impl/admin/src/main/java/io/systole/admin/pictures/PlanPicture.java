@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The operations of a plan in the order in which they wait for each other. */
+/** Draws the operations of a plan, with arrows for the orderings between them. */
 public final class PlanPicture {
 
   private static final String REMEDY = "Read the plan as text, or use systole simulate -D FILE.";
@@ -102,7 +102,7 @@ public final class PlanPicture {
         : action.is("crm_event") && (task == Task.FENCE || task == Task.SHUTDOWN);
   }
 
-  /** For each shown operation, all shown ones that it waits for, also through hidden ones. */
+  /** For each shown operation, the shown operations that it waits for, even indirectly. */
   private static List<BitSet> earlier(List<Synapse> all, List<Synapse> shown) {
     SetMultimap<Integer, Integer> followers = HashMultimap.create();
     all.forEach(one -> one.inputs().forEach(input -> followers.put(input, one.actionId())));

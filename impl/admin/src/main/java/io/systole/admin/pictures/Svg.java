@@ -7,8 +7,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The shapes that all pictures are made of. They have presentation attributes and classes, but no
- * styles, scripts or ids, so a page with a strict content security policy can embed several.
+ * The SVG shapes of all pictures. The shapes have presentation attributes and classes, but no
+ * styles, scripts or ids, so a page with a strict content security policy can embed several
+ * pictures.
  */
 final class Svg {
 
@@ -26,7 +27,7 @@ final class Svg {
 
   private Svg() {}
 
-  /** A kind of text. */
+  /** The font of each kind of text. */
   enum Font {
     TITLE(17, true, "#1c2128"),
     NAME(13, true, "#1c2128"),
@@ -44,7 +45,7 @@ final class Svg {
       this.colour = colour;
     }
 
-    /** An estimate that also holds for wide fonts, because the viewer chooses the font. */
+    /** Estimates the width of a text generously, because the viewer may choose a wide font. */
     double width(String text) {
       return shown(text).codePoints().mapToDouble(Svg::ems).sum() * size * (bold ? 1.12 : 1);
     }
@@ -115,7 +116,7 @@ final class Svg {
     return Element.builder("title").text(PlainText.line(text)).build();
   }
 
-  /** With at most one decimal. */
+  /** Formats a number with at most one decimal. */
   static String number(double value) {
     long tenths = Math.round(value * 10);
     return tenths % 10 == 0 ? Long.toString(tenths / 10) : Double.toString(tenths / 10.0);

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Bars on a time axis, one per row. Each bar shows its duration.
+ * A chart of bars on a time axis, one per row. Each bar shows its duration.
  *
- * @param subtitle one more line, or the empty string
- * @param axis the meaning of the axis, such as "Time after the failure"
+ * @param subtitle a line below the title, or the empty string
+ * @param axis the label of the axis, such as "Time after the failure"
  */
 public record TimeChart(String title, String subtitle, String axis, List<Bar> bars) {
 
-  /** Further bars are only counted. */
+  /** Bars beyond this limit are shown only as a count. */
   public static final int MAX_BARS = 200;
 
   private static final int ROW = 26;
@@ -58,7 +58,7 @@ public record TimeChart(String title, String subtitle, String axis, List<Bar> ba
   /**
    * One span of time, counted from the zero of the axis.
    *
-   * @param toMillis empty if it has not ended; it then reaches the end of the axis
+   * @param toMillis empty if the span has not ended; the bar then reaches the end of the axis
    */
   public record Bar(String label, long fromMillis, OptionalLong toMillis, Tone tone) {
 
@@ -76,7 +76,7 @@ public record TimeChart(String title, String subtitle, String axis, List<Bar> ba
     }
   }
 
-  /** The positions of times. Times before zero are drawn at zero. */
+  /** Maps times to x coordinates. Times before zero are drawn at zero. */
   private record Scale(double left, long stepMillis, long endMillis) {
     double x(long millis) {
       return left + (double) PLOT * Math.max(0, millis) / endMillis;

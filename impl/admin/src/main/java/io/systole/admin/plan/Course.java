@@ -17,9 +17,9 @@ import java.util.Set;
 
 /**
  * The transitions by which a cluster comes to rest if all operations succeed. One transition can
- * call for another: resources start on a remote node only when its connection is up.
+ * require another: resources start on a remote node only when its connection is up.
  *
- * @param plans at least one
+ * @param plans the plan of each transition; at least one
  */
 public record Course(ImmutableList<Plan> plans, ClusterState rest) {
 
@@ -39,7 +39,7 @@ public record Course(ImmutableList<Plan> plans, ClusterState rest) {
     return new Course(ImmutableList.copyOf(plans), plan.cluster());
   }
 
-  /** This course, and then the one after the cluster at rest has got the configuration of a CIB. */
+  /** This course, followed by the course after applying the configuration of {@code cib}. */
   public Course then(Element cib) {
     Element status =
         RunningOperations.removed(rest.cib()).child("status").orElse(Element.of("status"));

@@ -21,21 +21,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A fencing that an administrator asks for. The node goes down first, whatever the scheduler would
- * allow, and the cluster then plans with the nodes and the quorum that are left.
+ * A fencing that an administrator requests. The node goes down first, whatever the scheduler would
+ * allow, and the cluster then plans with the remaining nodes and quorum.
  *
  * @param action {@code reboot} or {@code off}
- * @param keepsQuorum whether the other nodes do. If it is empty, they need a majority of the CIB's
- *     nodes, or one of two
+ * @param keepsQuorum whether the other nodes keep quorum. If empty, they need a majority of the
+ *     CIB's nodes, or one of two
  */
 public record Fencing(String node, String action, Optional<Boolean> keepsQuorum) {
 
-  /** Whether the node has a vote. The scheduler's own plan shows the fencing of any other. */
+  /** Whether the node has a vote. The scheduler's own plan shows the fencing of other nodes. */
   public boolean hitsMember(ClusterState cluster) {
     return Stream.ofNullable(cluster.node(node)).anyMatch(Node::isMember);
   }
 
-  /** Compares the course without the fencing with the one after it. */
+  /** Compares the transitions without the fencing with the transitions after the fencing. */
   public PlanPreview preview(Course without) {
     ClusterState before = without.plans().getFirst().cluster();
     List<Plan> after = Course.of(struck(before), before.now(), before.origin()).plans();
@@ -84,7 +84,7 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
         target.online());
   }
 
-  /** The instances of an anonymous clone get new numbers when a history is gone. */
+  /** Whether a step restarts a lost resource. Anonymous instances may have a new number. */
   private static boolean restarts(Step step, Resource lost) {
     return step.kind() == Step.Kind.START
         && !step.blocked()
@@ -93,7 +93,7 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
             : step.resource().equals(lost.id()));
   }
 
-  /** A resource of the node moves if it starts elsewhere, and else stops. */
+  /** The step for a resource of the fenced node: a move if it starts elsewhere, else a stop. */
   private Step ending(Resource lost, Node target, Optional<Step> start) {
     return new Step(
         start.isPresent() ? Step.Kind.MOVE : Step.Kind.STOP,

@@ -37,7 +37,7 @@ public record PlanFilter(Visibility visibility) {
         whole.operations());
   }
 
-  /** Equal steps of hidden resources become one. */
+  /** The steps with hidden names masked. Steps that then look equal are merged. */
   public ImmutableList<Step> steps(List<Step> whole) {
     return visibility.showsCluster()
         ? ImmutableList.copyOf(whole)

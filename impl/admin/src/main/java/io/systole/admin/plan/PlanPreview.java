@@ -36,16 +36,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The steps that the cluster would take after a change, compared with those without it.
+ * The steps that the cluster would take after a change, compared with the steps without it.
  *
  * @param withChange false if only the present CIB was planned; all steps are then due anyway
- * @param underWay the running operations; the steps assume that they succeed
+ * @param underWay the running operations; the steps assume that these succeed
  * @param caused the steps that only the change makes necessary
  * @param dueAnyway the steps that the cluster takes with and without the change
  * @param dropped the steps that the change makes unnecessary
  * @param placements the resources that end on another node because of the change
- * @param outages of the services that the change interrupts, and that work again afterwards
- * @param operations how many operations of agents the cluster would run in all
+ * @param outages the downtimes of services that the change interrupts and that work again later
+ * @param operations the total number of agent operations that the cluster would run
  */
 public record PlanPreview(
     boolean withChange,
@@ -68,7 +68,7 @@ public record PlanPreview(
   public record Placement(
       String resource, boolean added, Optional<String> before, Optional<String> after) {}
 
-  /** Plans for a CIB before and after a change. Both have a status section. */
+  /** Compares the plans for the CIBs before and after a change. Both CIBs need a status. */
   public static PlanPreview of(
       Element cibBefore, Element cibAfter, long nowEpochSeconds, Origin origin) {
     return of(
@@ -120,7 +120,7 @@ public record PlanPreview(
     return caused.stream().filter(Step::interrupts).toList();
   }
 
-  /** The preview for people. */
+  /** The preview as lines of readable text. */
   public List<String> lines() {
     return PlanText.lines(this);
   }

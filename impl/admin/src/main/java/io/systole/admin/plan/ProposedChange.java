@@ -19,7 +19,7 @@ public final class ProposedChange {
   /**
    * The CIB with the change.
    *
-   * @param file names the change in errors
+   * @param file the name of the change's file, for error messages
    */
   public static Element applied(Element cib, Element change, String file) throws AdminException {
     try {
@@ -38,10 +38,7 @@ public final class ProposedChange {
     }
   }
 
-  /**
-   * A {@code <change>} from itself, from a whole CIB, or from an element that is merged into the
-   * section.
-   */
+  /** Turns a whole CIB, or an element to merge into a section, into a {@code <change>}. */
   public static Element of(Element given, String section) {
     return given.is(CibEditCodec.CHANGE)
         ? given

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * One planned change of a resource, or the fencing of a node.
  *
- * @param resource for a fencing, the container of a guest node; else the empty string
+ * @param resource the resource; for a fencing, the container of a guest node or the empty string
  * @param name the resource without the number of an anonymous instance
  * @param from the node on which the resource is active, or the node to fence
  * @param to the node on which the resource shall run
@@ -78,7 +78,7 @@ public record Step(
     return Changes.of(plan).stream().map(change -> of(plan, change)).collect(toImmutableList());
   }
 
-  /** The same steps, with reasons in an administrator's words. */
+  /** The steps of a plan, with reasons in plain words for administrators. */
   public static ImmutableList<Step> explained(Plan plan) {
     return PlainChanges.of(plan).stream()
         .map(change -> of(plan, change))
@@ -86,8 +86,8 @@ public record Step(
   }
 
   /**
-   * Explains the steps of some plans. Plans are compared before that, since the words for one step
-   * depend on the rest of its plan.
+   * Maps each step of the plans to the step with a plain reason. Apply it only after comparing
+   * plans, because the plain reason depends on the rest of the plan.
    */
   static UnaryOperator<Step> explainer(List<Plan> plans) {
     Map<Step, Step> explained = new HashMap<>();
@@ -96,7 +96,7 @@ public record Step(
     return step -> explained.getOrDefault(step, step);
   }
 
-  /** Whether it gives a node access again, which disturbs nothing. */
+  /** Whether the step restores a node's access, which disturbs nothing. */
   public boolean unfences() {
     return fenceAction.equals(Optional.of("on"));
   }
@@ -105,7 +105,7 @@ public record Step(
     return role == Role.PROMOTED && nextRole != Role.PROMOTED;
   }
 
-  /** An explained step on one line. */
+  /** The step and its plain reason on one line. */
   public String text() {
     return change().plainText();
   }
@@ -169,7 +169,7 @@ public record Step(
     };
   }
 
-  /** A fence device is no service. A failed resource and one on a lost node do not run. */
+  /** Whether a service runs: not a fence device, a failed resource or one on a lost node. */
   private static boolean isRunningService(Plan plan, Change.OfResource change) {
     Resource resource = plan.cluster().resource(change.resource());
     return isOnline(plan, change.from()) && (resource == null || isService(resource));

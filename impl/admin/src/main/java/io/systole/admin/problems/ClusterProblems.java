@@ -51,12 +51,12 @@ final class ClusterProblems {
     return found.stream();
   }
 
-  /** The DC's advice for a configuration that takes no changes. */
+  /** The DC's advice when the configuration does not accept changes. */
   static Response wayOut(ChangeStatus changes) {
     return Response.advising(changes.advice().orElse(""), List.of());
   }
 
-  /** The advice that ends with a confirmation by hand. */
+  /** The advice to switch a node off, and then to confirm the fencing manually. */
   static Response confirmation(String opening, String node) {
     return Response.advising(
         opening + " " + node + " off",
@@ -98,7 +98,7 @@ final class ClusterProblems {
         .ifPresent(found::add);
   }
 
-  /** A fencing that is under way ends the wait. Its bypass could make two primaries. */
+  /** Reports blocked changes. No advice during a fencing: a bypass could cause two primaries. */
   private void changes(ChangeStatus changes) {
     List<String> sentences = changes.sentences();
     if (!sentences.isEmpty()) {
@@ -153,7 +153,7 @@ final class ClusterProblems {
             .filter(_ -> node.online() && node.shutdown()));
   }
 
-  /** A remote node or guest is offline with its resource, and that has its own problem. */
+  /** Skips offline remote and guest nodes, because their resource has its own problem entry. */
   private Optional<Problem> offline(Node node) {
     if (node.unclean() && node.isMember()) {
       return Optional.of(
@@ -177,7 +177,7 @@ final class ClusterProblems {
   private Response fencing(Node node) {
     String name = node.name();
     if (!cluster.canFence(node) || report.cluster().maintenanceMode()) {
-      // Without quorum, the other part of the cluster may run on that node.
+      // No advice without quorum: the node may be running in the other partition.
       return cluster.quorate() && !report.cluster().maintenanceMode() && !node.isGuest()
           ? confirmation("Switch", name)
           : Response.NONE;

@@ -19,17 +19,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Asks the journals since when services are down. The CIB forgets that with each fencing. */
+/** Reads from the journals since when services are down. The CIB loses that with each fencing. */
 public final class OutageBeginnings {
   private static final Duration SPAN = Duration.ofDays(1);
   private static final long MAX_BYTES = 4_000_000;
 
-  /** A node that hangs must not delay the status. The beginnings are unknown then. */
+  /** A hung node must not delay the status. After this wait, the beginnings stay unknown. */
   private static final Duration WAIT = Duration.ofSeconds(2);
 
   private OutageBeginnings() {}
 
-  /** The problems with their beginnings, as far as the journals have them. */
+  /** The problems with their start times, as far as the journals have these. */
   public static ImmutableList<Problem> added(
       ImmutableList<Problem> problems, Session session, ClusterState cluster) {
     if (problems.stream().noneMatch(one -> one.kind() == Problem.Kind.DOWN)) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param subject the name of a service, device or node; empty for the cluster
  * @param summary a sentence without its full stop
  * @param since empty if the beginning is unknown
- * @param runbook the meta-attribute of that name
+ * @param runbook the value of the service's meta-attribute {@code runbook}
  */
 public record Problem(
     Kind kind,
@@ -27,16 +27,16 @@ public record Problem(
     Response response,
     Optional<String> runbook) {
 
-  /** The most urgent first. */
+  /** The severities, the most urgent first. */
   public enum Severity {
     /** A service is down or in danger. */
     CRITICAL,
     WARNING,
-    /** An administrator has caused it on purpose. */
+    /** An administrator has caused the condition on purpose. */
     NOTICE
   }
 
-  /** Within a severity, the list has this order. So a cause stands before its effects. */
+  /** Problems of one severity are listed in this sequence, so causes precede their effects. */
   public enum Kind {
     TOO_MANY,
     NO_QUORUM,
@@ -44,7 +44,7 @@ public record Problem(
     UNCLEAN,
     DOWN,
     NO_FENCE_DEVICE,
-    /** The configuration takes no changes, or some are set aside. */
+    /** The configuration accepts no changes, or some changes were set aside. */
     CHANGES,
     SICK,
     UNHEALTHY,
@@ -83,11 +83,11 @@ public record Problem(
   }
 
   /**
-   * The way out. There is advice only if the cluster cannot go on by itself.
+   * How a problem gets solved. There is advice only if the cluster cannot go on by itself.
    *
-   * @param reaction what the cluster is doing
+   * @param reaction the cluster's current activity
    * @param left the expected time until the service works
-   * @param advice what an administrator has to do before the remedies, or instead of them
+   * @param advice the administrator's work before the remedies, or instead of them
    */
   public record Response(
       Optional<String> reaction,
@@ -132,8 +132,8 @@ public record Problem(
   /**
    * A command that helps.
    *
-   * @param action its name in the console and the API, such as {@code cleanup}
-   * @param subject its resource or node; empty for the cluster
+   * @param action the command's name in the console and the API, such as {@code cleanup}
+   * @param subject the command's resource or node; empty for the cluster
    */
   public record Remedy(String action, String subject, String command) {}
 
@@ -154,7 +154,7 @@ public record Problem(
     return PlainText.line(summary + duration());
   }
 
-  /** Such as " for 31 s". Only an outage with a known beginning has one. */
+  /** Such as " for 31 s". Empty unless the problem is an outage with a known beginning. */
   public String duration() {
     return since
         .filter(_ -> kind == Kind.DOWN)

@@ -32,7 +32,7 @@ public final class Problems {
   /**
    * The problems that a whole CIB shows, the most urgent first.
    *
-   * @param present the state with the running operations as pending ones
+   * @param present the state in which running operations count as pending
    */
   public static ImmutableList<Problem> of(Element cib, ClusterState present, StatusReport report) {
     return sorted(
@@ -42,7 +42,7 @@ public final class Problems {
             new ToleranceProblems(present).all()));
   }
 
-  /** Adds what only the daemons know: how far the fencings are, and whether they fail. */
+  /** Adds facts that only the daemons know, such as the progress and failures of fencings. */
   public static ImmutableList<Problem> with(
       StatusReport report, DaemonStatus daemons, Instant now) {
     List<String> failing = daemons.failingFencings().stream().map(FailingFencing::node).toList();

@@ -17,12 +17,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reports during a wait which operations run, and which actions wait for what. A line appears when
- * it is new, and again after a while.
+ * Prints during a wait which operations run, and why other actions wait. A line appears when it is
+ * new, and again after a while.
  */
 public final class ProgressLines {
 
-  /** Each report computes a plan. */
+  /** The least time between two reports, because each report computes a plan. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private static final Duration REPETITION = Duration.ofSeconds(15);
@@ -39,7 +39,7 @@ public final class ProgressLines {
     this.dueNanos = clock.read();
   }
 
-  /** Reports one wait of a session. */
+  /** An observer that prints the progress of one wait of a session. */
   public static Wait.Observer observer(Session session) throws AdminException {
     ProgressLines lines = new ProgressLines(session::progress, Ticker.systemTicker());
     CibAccess access = session.cib();

@@ -44,7 +44,7 @@ final class Remedies {
   /** A failure or a ban that expires within this time needs no command. */
   private static final Duration PATIENCE = Duration.ofHours(1);
 
-  /** Each trial costs some plans. */
+  /** The most sets of commands to try, because each trial computes several plans. */
   private static final int MAX_TRIALS = 16;
 
   private static final String REPAIR = "Correct the cause";
@@ -69,7 +69,7 @@ final class Remedies {
     return new Remedy("unstandby", node, "systole node unstandby " + node);
   }
 
-  /** For a service that is not as wanted, and for which the cluster has no step. */
+  /** The response for a service that is not as wanted, and for which no step is planned. */
   Response of(Resource service) {
     if (isBusy()) {
       return Response.NONE;
@@ -92,7 +92,7 @@ final class Remedies {
         remedies.stream().anyMatch(one -> one.action().equals("cleanup")) ? REPAIR : "", remedies);
   }
 
-  /** For a resource that works. The record of its failure stays until it expires or is removed. */
+  /** The response for a resource that works again, but still has a recorded failure. */
   Response afterFailure(Resource failed) {
     if (failed.status().ignoresFailure()) {
       return Response.reacting("on-fail=ignore keeps the cluster from acting", Optional.empty());
@@ -117,7 +117,7 @@ final class Remedies {
             .isPresent();
   }
 
-  /** An instance that starts sets its own promotion score, which no plan can know. */
+  /** Whether a service improves. A start counts, as only the agent sets the promotion score. */
   private boolean helps(ClusterHealth then, Resource service) {
     ClusterHealth now = new ClusterHealth(cluster);
     HealthState state = then.state(service.id());
@@ -131,7 +131,7 @@ final class Remedies {
         .allMatch(count -> count > 0);
   }
 
-  /** Empty if one of the commands would be refused. */
+  /** The cluster's health after the commands; empty if a command would be refused. */
   private Optional<ClusterHealth> tried(List<Candidate> commands) {
     try {
       Element edited = cib;
@@ -149,7 +149,7 @@ final class Remedies {
     return new ClusterHealth(Playthrough.from(first, new Playthrough.Faultless()).cluster());
   }
 
-  /** The undoing of all that an administrator or a failure has left, the most harmless first. */
+  /** The commands that undo failures, bans, standby and maintenance, the most harmless first. */
   private List<Candidate> candidates() {
     Stream<Candidate> cleanups =
         cluster.failedOperations().stream()
@@ -185,7 +185,7 @@ final class Remedies {
                     new SetOptions(
                         SetOptions.Scope.CLUSTER, ImmutableMap.of("maintenance-mode", ""), false)))
             .filter(_ -> report.cluster().maintenanceMode())
-            // A node that was stopped meanwhile may run resources, and would be fenced.
+            // A node that was stopped during maintenance may run resources, and would be fenced.
             .filter(_ -> cluster.nodes().stream().allMatch(one -> one.online() || !one.isMember()));
     return Stream.of(cleanups, bans, standbys, readies, maintenance).flatMap(all -> all).toList();
   }

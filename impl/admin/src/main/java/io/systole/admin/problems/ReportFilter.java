@@ -14,7 +14,7 @@ import java.util.Optional;
 /** Removes hidden resources, nodes and values from a status and its problems. */
 public record ReportFilter(Visibility visibility) {
 
-  /** The sections that only list values come from the user's own part of the CIB. */
+  /** Filters a report. Plain lists of values come from the user's visible part of the CIB. */
   public StatusReport report(StatusReport whole) {
     if (visibility.showsAll()) {
       return whole;
@@ -42,7 +42,7 @@ public record ReportFilter(Visibility visibility) {
         whole.daemons());
   }
 
-  /** A problem that only quotes values stays if the user's own part has these values. */
+  /** Filters a problem. Quoted values are kept only if the user's part of the CIB has them. */
   private Optional<Problem> problem(Problem one, StatusReport own) {
     Problem.Response response = one.response();
     boolean quotes =

@@ -45,7 +45,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The problems of the services. A healthy cluster costs no plan. */
+/** Finds the problems of the services. No plan is computed for a healthy cluster. */
 final class ServiceProblems {
   private final ClusterState cluster;
   private final StatusReport report;
@@ -57,7 +57,7 @@ final class ServiceProblems {
   private final Supplier<Timing> timing;
   private final Remedies remedies;
 
-  /** By service, the newest first. */
+  /** The failed operations by service, the newest first. */
   private final ImmutableListMultimap<String, FailedOperation> failures;
 
   ServiceProblems(Element cib, ClusterState cluster, StatusReport report) {
@@ -162,12 +162,12 @@ final class ServiceProblems {
                 .with(remedies.afterFailure(one.resource())));
   }
 
-  /** The failure of a monitor whose instance is not recovered yet. The outage began with it. */
+  /** The failed monitor that began the outage, if its instance is not recovered yet. */
   private Optional<FailedOperation> crash(Resource top) {
     return present(top).filter(one -> one.entry().intervalMillis() > 0);
   }
 
-  /** The newest failure that still keeps an instance from working, or from its node. */
+  /** The newest failure that still keeps an instance from working, or bans it from its node. */
   private Optional<FailedOperation> present(Resource top) {
     return failures.get(top.id()).stream()
         .filter(one ->
@@ -234,7 +234,7 @@ final class ServiceProblems {
         .orElseGet(() -> remedies.of(top));
   }
 
-  /** A service without an operation of its own may wait for any other. */
+  /** A service without a running operation of its own may wait for any running operation. */
   private Optional<Estimate> timeLeft(Resource top, Progress own) {
     List<RunningOperation> awaited =
         own.running().isEmpty() && !own.waiting().isEmpty()
@@ -245,7 +245,7 @@ final class ServiceProblems {
         : recovery.get().untilBack(top, 0);
   }
 
-  /** The scheduler plans the running operations anew. */
+  /** Simulates the recovery, in which the scheduler plans the running operations anew. */
   private Downtimes recovery(Element cib) {
     ClusterState rest =
         ClusterState.read(
@@ -268,7 +268,7 @@ final class ServiceProblems {
                 .because(Optional.of(reason)));
   }
 
-  /** A replica with a score and without a ban is fit. Only a plan can judge any other one. */
+  /** A replica with a promotion score and no ban is promotable. Other replicas need a plan. */
   private boolean mayLackReplica(Resource instance) {
     if (!instance.isPrimitive()
         || !instance.top().promotable()

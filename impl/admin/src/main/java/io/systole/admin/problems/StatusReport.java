@@ -33,11 +33,11 @@ import java.util.Optional;
 /**
  * The status of a cluster, with its restrictions and its problems.
  *
- * @param problems the most urgent first
- * @param failovers of the working services; none while the cluster is busy
+ * @param problems the problems, the most urgent first
+ * @param failovers the predictions for the working services; none while the cluster is busy
  * @param bans the location constraints that give a negative score now
- * @param tickets those that are known and those that constraints ask for, by name
- * @param daemons empty if the CIB is not that of this node's running cluster
+ * @param tickets the tickets that are known or that constraints need, sorted by name
+ * @param daemons the daemons' reports; empty unless the CIB belongs to this node's running cluster
  */
 @RecordBuilder
 public record StatusReport(
@@ -74,7 +74,7 @@ public record StatusReport(
     return of(session, access, access.query(""));
   }
 
-  /** The same for a CIB that the caller has just read. */
+  /** The status of a CIB that the caller has just read, with the failovers. */
   public static StatusReport of(Session session, CibAccess access, Element cib)
       throws AdminException {
     StatusSummary summary = new StatusSummary(cib, Instant.now().getEpochSecond());
@@ -115,7 +115,7 @@ public record StatusReport(
     return of(cib, List.of());
   }
 
-  /** The same, where some members have no controller. */
+  /** The status from a CIB alone, given the members that have no controller. */
   public static StatusReport of(Element cib, List<String> missingControllers) {
     return of(new StatusSummary(cib, Instant.now().getEpochSecond()), missingControllers);
   }
@@ -157,7 +157,7 @@ public record StatusReport(
         Optional.empty());
   }
 
-  /** This status with all that the daemons of the session's node add. */
+  /** This status with the reports of the local daemons, and the start times of outages. */
   public StatusReport live(Session session, ClusterState state) throws AdminException {
     StatusReport reported = with(DaemonStatus.of(session, state));
     return reported.withProblems(OutageBeginnings.added(reported.problems, session, state));

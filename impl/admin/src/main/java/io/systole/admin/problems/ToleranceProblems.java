@@ -25,9 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The tolerated failures, the paused monitors and the held primaries. Each service has one each.
- */
+/** Reports tolerated failures, paused monitors and held primaries, each once per service. */
 record ToleranceProblems(ClusterState cluster) {
 
   Stream<Problem> all() {

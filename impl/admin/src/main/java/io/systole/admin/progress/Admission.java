@@ -29,7 +29,7 @@ final class Admission {
   private final ClusterState cluster;
   private final ImmutableListMultimap<String, RunningOperation> byNode;
 
-  /** The {@code <lrm_resources>} of each node, on which it reports its places. */
+  /** The {@code <lrm_resources>} in which each node reports its limit of parallel operations. */
   private final Map<String, Element> reports = new HashMap<>();
 
   private final List<String> withoutController = new ArrayList<>();
@@ -56,7 +56,7 @@ final class Admission {
     return !withoutController.isEmpty();
   }
 
-  /** The obstacle to an {@code <rsc_op>}; empty if it may begin. */
+  /** The reason why an {@code <rsc_op>} must wait; empty if the operation may begin. */
   Optional<Cause> obstacle(Element order) {
     String node = order.attribute("on_node", "");
     String operation = order.attribute("operation", "");

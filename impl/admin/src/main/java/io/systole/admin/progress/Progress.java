@@ -25,9 +25,9 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
- * The operations that run now, and the planned ones that wait.
+ * The operations that run now, and the planned operations that wait.
  *
- * @param duties the steps that a recovery which has begun still owes, whether they wait or not
+ * @param duties the steps that a begun recovery still owes, whether they wait or not
  */
 public record Progress(
     ImmutableList<RunningOperation> running,
@@ -48,9 +48,7 @@ public record Progress(
     return of(cib, cluster, RunningOperation.in(cib, cluster), missingControllers);
   }
 
-  /**
-   * Plans only if there is something to wait for. Without the quorum's value the plan is unknown.
-   */
+  /** Computes a plan only if something may wait, and the CIB has {@code have-quorum}. */
   public static Progress of(
       Element cib,
       ClusterState cluster,
@@ -109,7 +107,7 @@ public record Progress(
     return duties.stream().filter(one -> !listed.contains(one)).toList();
   }
 
-  /** One sentence per operation, the running ones first. */
+  /** One sentence per operation, the running operations first. */
   public List<String> sentences() {
     return Streams.concat(
             running.stream().map(RunningOperation::sentence),

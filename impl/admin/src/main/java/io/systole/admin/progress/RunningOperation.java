@@ -24,13 +24,13 @@ import java.util.stream.Stream;
 /**
  * An operation that has been ordered and has no result yet.
  *
- * @param resource the instances of an anonymous clone share one id
+ * @param resource the resource's id; the instances of an anonymous clone share one id
  * @param operation the action of the agent, such as {@code migrate_to}
- * @param migration its ends, if the operation is {@code migrate_to} or {@code migrate_from}
- * @param notification such as {@code pre-promote}, if that is known
- * @param since by the clock of the node that has recorded it
+ * @param migration the source and target of a {@code migrate_to} or {@code migrate_from}
+ * @param notification the type of a notification, such as {@code pre-promote}, if known
+ * @param since the start time, by the clock of the node that has recorded it
  * @param elapsedSeconds never negative; 0 if {@code since} is not known
- * @param timeoutMillis after which it fails
+ * @param timeoutMillis the time after which the operation fails
  */
 public record RunningOperation(
     String resource,
@@ -90,7 +90,7 @@ public record RunningOperation(
         .collect(toImmutableList());
   }
 
-  /** Whether it runs on that node, or migrates from it or to it. */
+  /** Whether the operation runs on the node, or migrates from or to the node. */
   public boolean concerns(String name) {
     return node.equals(name)
         || migration
@@ -114,7 +114,7 @@ public record RunningOperation(
             + (since.isPresent() ? " for " + times() : ""));
   }
 
-  /** The limit is exact, and has a unit only if that differs from the unit of the elapsed time. */
+  /** The elapsed time and the exact timeout. The timeout has a unit only if the units differ. */
   private String times() {
     long limit = Math.ceilDiv(timeoutMillis, 1000);
     if (limit < 120 || limit % 60 != 0) {
@@ -154,7 +154,7 @@ public record RunningOperation(
                 timeout.get()));
   }
 
-  /** Empty if only a history names the resource. Access lists may hide it, so it is not shown. */
+  /** Empty if only a history names the resource, since access lists may be hiding it. */
   private static Optional<Long> timeoutMillis(Intent intent, ClusterState cluster) {
     if (!intent.details().timeout().isZero()) {
       return Optional.of(intent.details().timeout().toMillis());

@@ -13,22 +13,21 @@ import java.util.stream.Collectors;
 /**
  * A planned operation that cannot begin yet.
  *
- * @param waitsFor the first causes of the wait, at most {@link #MAX_CAUSES}. The waiting actions
- *     between them and this one are left out
+ * @param waitsFor the root causes of the wait, at most {@link #MAX_CAUSES}. Intermediate actions
+ *     that wait themselves are left out
  */
 public record WaitingAction(
     String resource, String operation, String node, ImmutableList<Cause> waitsFor) {
-  /** An action can wait for all probes of a large cluster. */
+  /** A limit is needed because an action can wait for all probes of a large cluster. */
   static final int MAX_CAUSES = 8;
 
   private static final int MAX_NAMED = 3;
 
-  /** The kind of a cause. */
   public enum Kind {
     OPERATION,
     FENCING,
     UNFENCING,
-    /** As many operations run as an option allows. */
+    /** The limit of parallel operations is reached. */
     PLACE,
     /** The node is a member, but its controller is missing. */
     CONTROLLER,
@@ -48,9 +47,9 @@ public record WaitingAction(
   /**
    * One cause of a wait.
    *
-   * @param resource of an {@link Kind#OPERATION}, a {@link Kind#CLAIM} or a {@link Kind#TARGET}
-   * @param operation of an {@link Kind#OPERATION}
-   * @param limit of a {@link Kind#PLACE}
+   * @param resource present for {@link Kind#OPERATION}, {@link Kind#CLAIM} and {@link Kind#TARGET}
+   * @param operation present for {@link Kind#OPERATION}
+   * @param limit present for {@link Kind#PLACE}
    */
   public record Cause(
       Kind kind,
@@ -136,7 +135,7 @@ public record WaitingAction(
         + claim.node();
   }
 
-  /** An order that the ledger refuses. */
+  /** The waiting action for an order that the ledger refuses. */
   static WaitingAction of(RefusedOrder order) {
     return new WaitingAction(
         order.resource(),

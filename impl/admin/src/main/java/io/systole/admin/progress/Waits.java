@@ -26,9 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds in the DC's graph the causes for which each planned operation waits. */
+/** Finds in the DC's transition graph why each planned operation waits. */
 final class Waits {
-  /** Monitors and notifications accompany these, and would only make the list long. */
+  /** The tasks that are listed. Monitors and notifications would only make the list long. */
   private static final ImmutableSet<Task> LISTED =
       ImmutableSet.of(
           Task.START,
@@ -62,7 +62,7 @@ final class Waits {
         .forEach(one -> one.inputs().forEach(input -> followers.put(input, one.actionId())));
   }
 
-  /** An action without a known cause is about to be ordered, and is left out. */
+  /** The waiting actions. An action without a known cause is about to run, and is left out. */
   ImmutableList<WaitingAction> all() {
     List<Synapse> synapses = live.graph().synapses();
     synapses.forEach(one -> event(one.action()).ifPresent(cause -> spread(one, cause)));
@@ -107,14 +107,14 @@ final class Waits {
     return Optional.empty();
   }
 
-  /** A resource that access lists hide looks like an orphan, whose stop only this plan has. */
+  /** Skips orphans: a resource hidden by access lists looks like one, but is not stopped. */
   private boolean isOrder(Element action) {
     return action.is("rsc_op")
         && Values.integer(meta(action, "interval"), 0) == 0
         && Running.configured(live.cluster(), resource(action)).isPresent();
   }
 
-  /** Gives a cause to all that follows an action. The followers of a full action are full too. */
+  /** Adds a cause to all actions that depend on an action, until they reach the cause limit. */
   private void spread(Synapse from, Cause cause) {
     Deque<Integer> open = new ArrayDeque<>(followers.get(from.actionId()));
     while (!open.isEmpty()) {

@@ -50,7 +50,7 @@ public record Failovers(ImmutableList<Failover> services) {
       Comparator.comparing((Failover one) -> !one.isPossible())
           .thenComparing(one -> one.outage().map(Estimate::millis).orElse(0L));
 
-  /** The CIB manager keeps the answer for a large cluster, and has none at the first question. */
+  /** Gets the failovers. For a large cluster, the CIB manager's cache answers; it starts empty. */
   public static Failovers ask(Session session, CibAccess access, ClusterState cluster, Element cib)
       throws AdminException {
     if (!isAtRest(cluster, cib)) {

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * One thing that goes wrong, and stays wrong.
+ * A simulated failure, which is never repaired.
  *
  * @param subject a node or a primitive
  */
@@ -21,9 +21,7 @@ record Failure(Kind kind, String subject) {
     CANNOT_STOP
   }
 
-  /**
-   * All that can go wrong in a cluster. Of a clone, the promoted or else the first instance fails.
-   */
+  /** All possible failures. In a clone, the promoted or else the first instance fails. */
   static ImmutableList<Failure> all(ClusterState cluster) {
     Set<Failure> all = new LinkedHashSet<>();
     cluster.nodes().stream()

@@ -8,8 +8,8 @@ import io.systole.scheduler.state.ClusterState;
 /**
  * The means to fence one node, according to the configuration.
  *
- * @param possible whether the nodes that are online can fence it
- * @param devices the ids of the devices that have it as a target
+ * @param possible whether the online nodes can fence the node
+ * @param devices the ids of the devices that have the node as a target
  */
 public record FenceCoverage(boolean possible, ImmutableList<String> devices) {
   public static FenceCoverage of(ClusterState cluster, String node) {

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The findings that have one cause.
+ * The findings of a rehearsal that share one cause.
  *
- * @param single whether one failure is enough
- * @param causes empty if only the failures themselves are known as the cause
- * @param courses the failures that were played, each with the services that it stops
- * @param remedies each of them has helped all these services
- * @param partialRemedies each of them has helped some
+ * @param single whether one failure is enough to stop a service
+ * @param causes empty if no cause is known besides the failures themselves
+ * @param courses the simulated sequences of failures, each with the services that it stops
+ * @param remedies the changes that each saved all of these services
+ * @param partialRemedies the changes that each saved only some of these services
  */
 public record Group(
     boolean single,
@@ -22,17 +22,17 @@ public record Group(
     List<String> remedies,
     List<String> partialRemedies) {
 
-  /** Longer lists are counted, and more services share a line. */
+  /** Longer lists are cut with a count of the rest, and more services share one line. */
   private static final int MAX_LISTED = 3;
 
-  /** One failure, or one after another. */
+  /** One failure or a sequence of failures, and the services that stay down as a result. */
   record Course(List<String> failures, List<String> services) {
     String text() {
       return String.join(", then ", failures);
     }
   }
 
-  /** Names each service once, with a course that stops it. The other courses follow in short. */
+  /** Lists each service once, with failures that stop it. Other failures follow in brief. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     List<String> others = new ArrayList<>();

@@ -45,8 +45,8 @@ final class Groups {
   }
 
   /**
-   * Adds a service that these failures stop. Without a known cause, findings belong together if the
-   * same changes help. If none helps, they belong together if the failures are the same.
+   * Adds a service that these failures stop. Findings are grouped by their causes, else by the
+   * changes that help, else by their failures.
    */
   void add(Rehearsal.Stoppage stoppage, List<String> failures) {
     List<String> bond =

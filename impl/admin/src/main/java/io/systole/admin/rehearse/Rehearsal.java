@@ -31,9 +31,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Plays each failure alone, then pairs of them, and tests what would help. */
+/** Simulates each failure alone, then pairs of failures, and tests which changes would help. */
 public final class Rehearsal {
-  /** Per stopped service. Each costs one more course of the failures. */
+  /** The most remedies tried per stopped service. Each try simulates the failures again. */
   private static final int MAX_CANDIDATES = 60;
 
   private final Element cib;
@@ -49,8 +49,8 @@ public final class Rehearsal {
   /**
    * A service that stays down.
    *
-   * @param similar how many other pairs stop it for the same causes
-   * @param remedies each of them has kept the service alive through these failures
+   * @param similar how many other pairs of failures stop the service for the same causes
+   * @param remedies the changes that each kept the service alive through these failures
    */
   public record Stoppage(
       String service,
@@ -59,10 +59,10 @@ public final class Rehearsal {
       List<String> causes,
       List<String> remedies) {}
 
-  /** The longest time after which a service is back. */
+  /** The longest outage of a service, and the failures that cause it. */
   public record Outage(String service, long millis, List<String> failures) {}
 
-  /** All that was found. */
+  /** The result of a rehearsal. */
   public record Findings(
       int played,
       long possible,
@@ -132,8 +132,8 @@ public final class Rehearsal {
   }
 
   /**
-   * Plays at most {@code pairs} pairs, the same ones in each run. {@code progress} receives the
-   * percentage.
+   * Simulates each failure, and at most {@code pairs} pairs, which are the same in each run. {@code
+   * progress} receives the percentage.
    */
   public Findings run(int pairs, IntConsumer progress) {
     ImmutableList<Failure> all = Failure.all(stage.cluster());
@@ -212,10 +212,7 @@ public final class Rehearsal {
     }
   }
 
-  /**
-   * The failures come right after the change, so that the service cannot just move out of their
-   * way.
-   */
+  /** The changes that help. The failures follow at once, before the service can move away. */
   private List<String> remedies(String service, List<Failure> failures) {
     Element settled = stage.cluster().cib();
     return Remedy.candidates(cib, service).stream()

@@ -43,7 +43,7 @@ record Remedy(String text, ImmutableList<CibEdit> edits) {
     this(text, ImmutableList.copyOf(edits));
   }
 
-  /** The candidates for a service: what concerns it, or anything that constraints tie it to. */
+  /** The changes to try for a service and for all resources that constraints tie to it. */
   static List<Remedy> candidates(Element cib, String service) {
     Cib read = checked(cib);
     Set<String> tied = tiedTo(read, service);
@@ -121,7 +121,7 @@ record Remedy(String text, ImmutableList<CibEdit> edits) {
             adding.apply(monitor.with("role", "Promoted"))));
   }
 
-  /** Where a node has levels, only devices in them count. */
+  /** Adds a fence device, also to the levels, since a node with levels uses no other device. */
   private static Remedy device(Cib cib) {
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     edits.add(

@@ -17,12 +17,12 @@ import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import java.util.List;
 
-/** A cluster at rest, on which failures are played. */
+/** A cluster at rest, on which failures are simulated. */
 final class SettledCluster {
   private final Timing timing;
   private final Playthrough settled;
 
-  /** A configuration without a status gets all its nodes and tickets. */
+  /** Settles a CIB. If it has no status, all nodes come up and all tickets are granted. */
   SettledCluster(Element cib, long now) {
     this(cib, now, true);
   }
@@ -58,12 +58,12 @@ final class SettledCluster {
     settled = new Playthrough(given, ImmutableList.of(), true);
   }
 
-  /** A running cluster, to which nothing is added. */
+  /** A running cluster exactly as the CIB shows it, without any simulated start. */
   static SettledCluster asItIs(Element cib, long now) {
     return new SettledCluster(read(cib, now));
   }
 
-  /** No executor ends the running operations here. The scheduler plans them anew. */
+  /** Drops the running operations, which no executor would end. The scheduler replans them. */
   private static ClusterState read(Element cib, long now) {
     return ClusterState.read(RunningOperations.removed(EffectiveCib.of(cib)), now, Origin.LIVE);
   }
@@ -105,14 +105,14 @@ final class SettledCluster {
     return timing;
   }
 
-  /** Each failure comes when the cluster has done what it can about the one before. */
+  /** Simulates failures in sequence, each after the cluster has reacted to the previous one. */
   Trial.Result play(List<Failure> failures) {
     Trial trial = new Trial(this, cluster(), Surroundings.USUAL);
     failures.subList(0, failures.size() - 1).forEach(trial::inject);
     return trial.inject(failures.getLast());
   }
 
-  /** Agents set these. Where none has, each instance may be promoted. */
+  /** Adds the promotion scores that agents would set, so that each instance may be promoted. */
   private static ClusterState withPromotionScores(ClusterState cluster) {
     Element cib = cluster.cib();
     List<String> names =

@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** One course of failures. A node that is lost or fenced stays away. */
+/** Simulates one sequence of failures. A node that is lost or fenced does not return. */
 final class Trial implements Playthrough.Conditions {
   private final SettledCluster stage;
   private final Surroundings surroundings;
@@ -53,10 +53,10 @@ final class Trial implements Playthrough.Conditions {
   /**
    * The effect of the last failure.
    *
-   * @param stopped the services that worked at first and do not now
-   * @param estimates how long each of the others was down, if at all
-   * @param causes what keeps the cluster from doing more
-   * @param steps counted from when the failure was noticed
+   * @param stopped the services that worked at first and do not work now
+   * @param estimates the outage of each other service that was interrupted
+   * @param causes the reasons why the cluster cannot recover more
+   * @param steps the steps of the recovery, timed from the detection of the failure
    */
   record Result(
       ImmutableSortedSet<String> stopped,
@@ -65,7 +65,7 @@ final class Trial implements Playthrough.Conditions {
       long noticedMillis,
       ImmutableList<Playthrough.Timed> steps) {
 
-    /** The same times in milliseconds. */
+    /** The estimated outages in milliseconds, by service. */
     ImmutableSortedMap<String, Long> outages() {
       return ImmutableSortedMap.copyOf(Maps.transformValues(estimates, Estimate::millis));
     }
@@ -130,7 +130,7 @@ final class Trial implements Playthrough.Conditions {
     return inject(List.of(failure));
   }
 
-  /** The failures happen at the same moment. */
+  /** Simulates failures that happen at the same moment. */
   Result inject(List<Failure> failures) {
     ClusterState before = cluster;
     noticedMillis = 0;
@@ -146,7 +146,7 @@ final class Trial implements Playthrough.Conditions {
     struck = voted(cluster);
     Set<String> hit = Set.copyOf(Services.lost(before, cluster));
     Playthrough played = Playthrough.from(struck, this);
-    // A fencing may have taken the quorum.
+    // A fencing may have cost the quorum.
     ClusterState after = voted(played.cluster());
     cluster = after.quorate() ? after : Playthrough.from(after, this).cluster();
     Set<String> stopped = new TreeSet<>(Services.lost(stage.cluster(), cluster));
@@ -199,7 +199,7 @@ final class Trial implements Playthrough.Conditions {
     }
   }
 
-  /** The monitor fails, and on that node {@code task} from now on. */
+  /** Fails a resource's monitor. From now on, {@code task} fails on that node too. */
   private void crash(String id, String task) {
     Optional<Resource> found =
         cluster.resources().stream()
@@ -259,15 +259,15 @@ final class Trial implements Playthrough.Conditions {
         : ClusterState.read(now.cib().with("have-quorum", "0"), now.now(), now.origin());
   }
 
-  /** A node whose daemons were stopped before keeps its vote. */
+  /** Whether a node was lost in this trial. One whose daemons had stopped keeps its vote. */
   private boolean isLost(ClusterState now, String name) {
     Node node = now.node(name);
     return node != null && !node.online() && !stage.absent().contains(node.name());
   }
 
   /**
-   * Each node has one vote, and one of two is enough. The quorum of the CIB holds until a node is
-   * lost, since a quorum device may give it.
+   * Quorum with one vote per node, where one of two nodes is enough. The CIB's quorum holds until a
+   * node is lost, since a quorum device may provide it.
    */
   private boolean hasUsualQuorum(ClusterState now) {
     List<Node> members = now.nodes().stream().filter(Node::isMember).toList();

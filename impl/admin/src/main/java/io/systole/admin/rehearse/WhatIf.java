@@ -18,12 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The result of several failures and edits at once. Nothing is changed.
+ * The simulated result of several failures and edits at once. The cluster is not changed.
  *
- * @param before the cluster at rest, without them
+ * @param before the cluster at rest, without the failures and edits
  * @param plan the first reaction of the cluster
  * @param down the services that worked before and do not afterwards
- * @param outageMillis the estimated interruption of each other service that has one
+ * @param outageMillis the estimated outage of each other service that is interrupted
  * @param causes why the cluster cannot do more
  */
 public record WhatIf(
@@ -35,17 +35,17 @@ public record WhatIf(
     ImmutableList<String> causes) {
 
   /**
-   * The assumptions.
+   * The failures and edits to simulate.
    *
    * @param lost nodes that lose their power
    * @param crashed primitives that fail once
    * @param broken primitives that fail and cannot start on that node, or devices that cannot fence
-   * @param edits of the configuration, made before the failures
+   * @param edits changes of the configuration, made before the failures
    */
   public record Scenario(
       List<String> lost, List<String> crashed, List<String> broken, List<Action<?>> edits) {}
 
-  /** Plays a scenario on a copy of a CIB. */
+  /** Simulates a scenario on a copy of a CIB. */
   public static WhatIf of(Session session, Element cib, Scenario scenario) throws AdminException {
     SettledCluster settled = new SettledCluster(cib, SavedCib.now(cib));
     ClusterState before = settled.cluster();

@@ -1,4 +1,4 @@
-/** Plays failures on a copy of the CIB, and finds those that stop a service. */
+/** Simulates failures on a copy of the CIB, and finds the failures that stop a service. */
 @NullMarked
 package io.systole.admin.rehearse;
 

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of one CIB at one moment. */
+/** Evaluates the rules of one CIB at one moment. */
 public final class RuleCheck {
 
   private final Element cib;
@@ -36,9 +36,9 @@ public final class RuleCheck {
   }
 
   /**
-   * An answer.
+   * The result of a rule, with its explanation.
    *
-   * @param node that was thought of; empty if the rule asks about none
+   * @param node the node for which the rule was evaluated; empty if the rule tests no node
    */
   public record Answer(Optional<Node> node, Explanation explanation) {}
 
@@ -51,7 +51,7 @@ public final class RuleCheck {
     return cluster;
   }
 
-  /** The rules that stand by themselves, not within others, in the order of the document. */
+  /** The top-level rules, which are not nested in other rules, in document order. */
   public ImmutableList<Element> rules() {
     List<Element> found = new ArrayList<>();
     cib.child("configuration").ifPresent(c -> collect(c, found));
@@ -68,7 +68,7 @@ public final class RuleCheck {
     }
   }
 
-  /** The rule of that id, be it within another or not. */
+  /** The rule with this id, even if it is nested in another rule. */
   public Optional<Element> rule(String id) {
     return cib.child("configuration").stream()
         .flatMap(Element::descendants)
@@ -92,7 +92,7 @@ public final class RuleCheck {
     return asked;
   }
 
-  /** Evaluates a rule, on each node if it asks about nodes and none was named. */
+  /** Evaluates a rule. If it tests node attributes and no node is named, once per node. */
   public ImmutableList<Answer> answers(Element rule, Asked asked) {
     boolean asksAboutNodes = rule.descendants().anyMatch(e -> e.is("expression"));
     Optional<Resource> resource = asked.resource().or(() -> holder(rule));
@@ -123,7 +123,7 @@ public final class RuleCheck {
     return new Answer(node, RuleExplainer.explain(rule, input));
   }
 
-  /** The resource that a rule is about: that of its location, or the one that it stands in. */
+  /** The resource of the rule's location constraint, or the resource that contains the rule. */
   private Optional<Resource> holder(Element rule) {
     List<Element> path = new ArrayList<>();
     if (!find(cib, rule.id(), path)) {
@@ -153,7 +153,7 @@ public final class RuleCheck {
     return false;
   }
 
-  /** A moment in seconds; now if {@code text} is null. */
+  /** Parses a date into seconds since 1970. Returns the current time for null. */
   public static long moment(@Nullable String text) throws AdminException {
     if (text == null) {
       return Instant.now().getEpochSecond();

@@ -13,16 +13,16 @@ import java.util.Optional;
 public record RuleResults(ImmutableList<Result> results) {
 
   /**
-   * One rule, on one node if it asks about nodes.
+   * The result of one rule, for one node if the rule tests node attributes.
    *
-   * @param rule its id
+   * @param rule the rule's id
    */
   public record Result(String rule, Optional<String> node, Explanation explanation) {}
 
   /**
    * Evaluates rules.
    *
-   * @param ids none for all rules
+   * @param ids the ids of the rules; empty for all rules
    */
   public static RuleResults of(RuleCheck check, List<String> ids, RuleCheck.Asked asked)
       throws AdminException {

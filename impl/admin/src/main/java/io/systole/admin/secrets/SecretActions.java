@@ -14,18 +14,18 @@ import io.systole.xml.Element;
 import java.util.List;
 
 /**
- * The changes of one secret as actions. Each returns a sentence about its result. No preview has
+ * The actions that change one secret. Each returns a sentence about its result. No preview contains
  * the value.
  *
- * @param local whether only the file of this node is meant, and neither the CIB nor another node
+ * @param local whether to change only this node's file, and neither the CIB nor other nodes
  */
 public record SecretActions(String resource, String parameter, boolean local) {
 
   /**
    * Stores a new value.
    *
-   * @param value a preview needs none
-   * @param force whether a parameter passes that the agent does not know
+   * @param value the new value; may be empty for a preview
+   * @param force whether to accept a parameter that the agent does not know
    */
   public Action<String> set(String value, boolean force) {
     return target -> {
@@ -89,14 +89,14 @@ public record SecretActions(String resource, String parameter, boolean local) {
       } else {
         String _ = secret.value();
       }
-      // A default or a template may give the parameter a value then.
+      // After the deletion, a default or a template may give the parameter a value.
       target.revealSecret();
       target.call(secret::delete, asIf(secret.removal(target.cib())));
       return secret.name() + " is deleted " + where();
     };
   }
 
-  /** Gives the other nodes exactly the secrets of this one. */
+  /** Replaces the secrets of the other nodes with this node's secrets. */
   public static Action<String> sync() {
     return target -> {
       Session session = target.session();

@@ -30,9 +30,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The secrets on the other nodes. They travel by ssh, as with Pacemaker: the cluster's own messages
- * are not for secrets. Nodes of a cluster on one machine, such as a demo, have no host names and
- * are reached without ssh.
+ * Copies secrets to the other nodes. It uses ssh, as Pacemaker does, because the cluster's own
+ * messages are not meant for secrets. Nodes of a cluster on one machine, such as a demo, have no
+ * host names and are reached without ssh.
  */
 public final class SecretCopies {
 
@@ -46,8 +46,9 @@ public final class SecretCopies {
       """;
 
   /**
-   * Reads one secret per line, and writes it in the order of {@link Secrets#set}. It is a script
-   * because the other node may run an older version. No value becomes an argument of a process.
+   * Reads one secret per line, and writes its files in the same sequence as {@link Secrets#set}.
+   * This is a script because the other node may run an older version. No value becomes an argument
+   * of a process.
    */
   private static final String RECEIVE =
       """
@@ -77,8 +78,8 @@ public final class SecretCopies {
       """;
 
   /**
-   * Prints each secret's file, with its digest if that fits. Pacemaker adds a line end to a value.
-   * A folder that cannot be reached is an error, and not empty.
+   * Prints each secret's path, with its digest if that matches the value. Pacemaker appends a
+   * newline to a value. An inaccessible folder is an error, not an empty list.
    */
   private static final String LIST =
       """
@@ -128,7 +129,7 @@ public final class SecretCopies {
             .flatMap(configuration -> NodeDefinition.all(configuration).stream())
             .filter(node -> node.kind() == NodeKind.MEMBER)
             .map(NodeDefinition::name);
-    // The CIB gets a node only when it joins, and it may run agents from then on.
+    // A node enters the CIB only when it joins, and may run agents from then on.
     Stream<String> ofEngine = self.engine().members().stream().map(one -> one.node().value());
     Set<String> seen = new HashSet<>(Set.of(NodeName.key(self.node().value())));
     this.nodes =
@@ -148,7 +149,7 @@ public final class SecretCopies {
         .toList();
   }
 
-  /** All secrets of a node. Fails if one is damaged, or if the node lacks one of the CIB. */
+  /** All secrets of a node. Fails if a secret is damaged, or the CIB names a missing secret. */
   public static ImmutableList<Secret> complete(Secrets secrets, Element cib) throws AdminException {
     try {
       for (Name name : named(cib)) {
@@ -191,7 +192,7 @@ public final class SecretCopies {
     onAll(RECEIVE, lines(secrets), "The CIB was not changed. Repeat the command.");
   }
 
-  /** Gives every node that can be reached these secrets, and takes all others away. */
+  /** Stores these secrets on every reachable node, and deletes all other secrets there. */
   public void replaceAll(List<Secret> secrets) throws AdminException {
     List<String> kept = secrets.stream().map(s -> s.resource() + "/" + s.parameter()).toList();
     onAll(
@@ -209,8 +210,8 @@ public final class SecretCopies {
   }
 
   /**
-   * For each other node the digests of its secrets; an empty digest for a damaged one. A node that
-   * does not answer has no map, and the caller gets a warning.
+   * The digests of the secrets on each other node; a damaged secret has an empty digest. A node
+   * that does not answer has no map, and the caller gets a warning.
    */
   Map<String, Optional<Map<Name, String>>> digests() {
     Map<String, Optional<Map<Name, String>>> all = new LinkedHashMap<>();

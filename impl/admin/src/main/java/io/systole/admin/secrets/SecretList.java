@@ -24,9 +24,9 @@ public record SecretList(ImmutableList<Entry> secrets) {
   public enum State {
     STORED,
     MISSING,
-    /** Its digest does not fit its value. */
+    /** The stored digest does not match the value. */
     DAMAGED,
-    /** It is whole, but has another value than on the first node that has it. */
+    /** The file is intact, but its value differs from that on the first node with the secret. */
     DIFFERENT,
     UNREACHABLE
   }
@@ -34,18 +34,18 @@ public record SecretList(ImmutableList<Entry> secrets) {
   /**
    * One secret.
    *
-   * @param used whether the CIB names it
-   * @param nodes this node first
+   * @param used whether the CIB names the secret
+   * @param nodes the state of the file on each node, this node first
    */
   public record Entry(
       String resource, String parameter, boolean used, ImmutableMap<String, State> nodes) {}
 
-  /** The files of this node. */
+  /** Lists the secrets with the state of their files on this node. */
   public static SecretList ofThisNode(Session session) throws AdminException {
     return of(session, ImmutableMap.of());
   }
 
-  /** The files of all cluster nodes. */
+  /** Lists the secrets with the state of their files on all cluster nodes. */
   public static SecretList ofAllNodes(Session session) throws AdminException {
     Secrets _ = StoredSecret.files(session);
     return of(session, StoredSecret.copies(session).digests());
@@ -82,12 +82,12 @@ public record SecretList(ImmutableList<Entry> secrets) {
             .collect(toImmutableList()));
   }
 
-  /** As {@link SecretCopies#digests}. */
+  /** The digests of this node's secrets, in the form of {@link SecretCopies#digests}. */
   private static Map<SecretCopies.Name, String> digests(Secrets files) throws AdminException {
     Map<SecretCopies.Name, String> digests = new HashMap<>();
     for (Map.Entry<String, String> one : StoredSecret.onFiles(files::names).entries()) {
       SecretCopies.Name name = new SecretCopies.Name(one.getKey(), one.getValue());
-      // A file that cannot be read is an error, and no damage.
+      // An unreadable file must fail the command, and not count as damaged.
       Optional<String> _ = StoredSecret.onFiles(() -> files.get(name.resource(), name.parameter()));
       try {
         digests.put(name, Secrets.digest(files.checked(name.resource(), name.parameter())));

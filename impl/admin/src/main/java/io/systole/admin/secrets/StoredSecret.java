@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One parameter whose value the nodes keep in files. {@code systole secret} and {@code cibsecret}
- * both change it here.
+ * One parameter whose value the nodes keep in files. Both {@code systole secret} and {@code
+ * cibsecret} use this class.
  */
 public final class StoredSecret {
 
@@ -48,7 +48,7 @@ public final class StoredSecret {
     this.parameter = onFiles(() -> Secrets.checkedName(parameter));
   }
 
-  /** Gives the other nodes exactly the secrets of this one. Fails if this one lacks a secret. */
+  /** Replaces the other nodes' secrets with this node's. Fails if this node lacks a secret. */
   public static void sync(Session session) throws AdminException {
     copies(session).replaceAll(SecretCopies.complete(files(session), session.cib().query("")));
   }
@@ -63,7 +63,7 @@ public final class StoredSecret {
                 "Set it, or run 'systole secret sync' on a node that has it."));
   }
 
-  /** The value on this node. Fails unless it is the one that was set. */
+  /** The value on this node. Fails if the value does not match its digest. */
   public String checked() throws AdminException {
     return onFiles(() -> files.checked(resource, parameter));
   }
@@ -165,7 +165,7 @@ public final class StoredSecret {
     return parameter + " of " + resource;
   }
 
-  /** The files belong to the cluster's user, and access lists give no right to them. */
+  /** This node's secret files. They belong to the cluster's user; access lists grant nothing. */
   static Secrets files(Session session) throws AdminException {
     if (session.actsForAnother()) {
       throw new AdminException(
@@ -176,7 +176,7 @@ public final class StoredSecret {
     return Secrets.of(session.configuration());
   }
 
-  /** The files are those of this node's cluster, so no other CIB may decide about them. */
+  /** The copies on the other nodes. Only the CIB of this node's cluster may decide on them. */
   static SecretCopies copies(Session session) throws AdminException {
     NodeConfiguration node = session.configuration();
     if (!session.isOfFile() || Files.exists(node.socket("cib"))) {
@@ -204,7 +204,7 @@ public final class StoredSecret {
     change(withValue(cib(), Secrets.ELSEWHERE));
   }
 
-  /** Monitors and the stop use the old parameters until the cluster has acted on the change. */
+  /** Waits for an idle cluster first: until then, monitors and stops use the old parameters. */
   private void removeFiles(SecretCopies copies) throws AdminException {
     if (session.cib().isLive()) {
       try {

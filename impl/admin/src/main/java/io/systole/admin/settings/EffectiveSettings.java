@@ -25,14 +25,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The settings of a CIB at a moment, as the scheduler reads them. It hides no password. */
+/** The settings of a CIB at a moment, as the scheduler reads them. Passwords are not hidden. */
 public final class EffectiveSettings {
 
   private final Element cib;
   private final ResolvedConfiguration configuration;
   private final AttributeSets sets;
 
-  /** An element whose sets count for the names that no earlier layer has. */
+  /** An element whose attribute sets supply the names that no earlier layer sets. */
   private record Layer(Element holder, Source source) {}
 
   public EffectiveSettings(Element cib, long nowEpochSeconds) {
@@ -48,7 +48,7 @@ public final class EffectiveSettings {
         .collect(toImmutableList());
   }
 
-  /** A parameter that depends on the node appears once per origin. An unknown resource has none. */
+  /** A resource's settings, if it exists. A node-dependent parameter appears once per origin. */
   public ImmutableList<Setting> ofResource(String id, SetKind kind) {
     List<Element> path = CibFragments.path(cib, id).reversed();
     if (path.isEmpty()) {
@@ -65,9 +65,7 @@ public final class EffectiveSettings {
     return kind == SetKind.PARAMETERS ? perNode(layers, input) : read(layers, kind, input);
   }
 
-  /**
-   * All values that the sets of a resource have for its parameters, whether they count now or not.
-   */
+  /** All values in a resource's parameter sets, whether they apply now or not. */
   public ImmutableSetMultimap<String, String> possibleParameters(String id) {
     return CibFragments.path(cib, id).stream()
         .flatMap(
@@ -104,13 +102,13 @@ public final class EffectiveSettings {
     return read(section(section, Source.OWN), kind, configuration.input());
   }
 
-  /** The values by name. Of a parameter that depends on the node, it has the first. */
+  /** The values by name. For a parameter that depends on the node, the first value is used. */
   public static ImmutableMap<String, String> values(List<Setting> settings) {
     return settings.stream()
         .collect(ImmutableMap.toImmutableMap(Setting::name, Setting::value, (first, _) -> first));
   }
 
-  /** A container passes on its defaults too, so they count before those for the member's agent. */
+  /** Members inherit a container's defaults, which win over defaults for the member's agent. */
   private ImmutableList<Setting> options(List<Layer> layers) {
     List<Setting> all = new ArrayList<>();
     for (Layer layer : layers) {

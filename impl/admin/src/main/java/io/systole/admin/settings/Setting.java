@@ -13,8 +13,8 @@ import java.util.Optional;
  * @param holder the id of the resource or template that has the value, or the name of the node or
  *     section
  * @param set the id of the set that has the value
- * @param rule the id of the rule under which the value holds
- * @param nodes on which the value holds; empty for all nodes
+ * @param rule the id of the rule under which the value applies
+ * @param nodes the nodes on which the value applies; empty for all nodes
  */
 public record Setting(
     SetKind kind,
@@ -26,7 +26,7 @@ public record Setting(
     Optional<String> rule,
     ImmutableList<String> nodes) {
 
-  /** The way by which a value reaches its owner. */
+  /** Where a resource or node gets a value from. */
   public enum Source {
     OWN,
     /** The owner refers to the set or pair by {@code id-ref}. */
@@ -44,7 +44,7 @@ public record Setting(
     return value.equals(Secrets.ELSEWHERE);
   }
 
-  /** Where the value comes from, and where and when it holds, for people. */
+  /** Readable text on where the value comes from, and where and when it applies. */
   public String origin() {
     String place =
         switch (source) {
@@ -73,7 +73,7 @@ public record Setting(
     return noun + " " + name + "=" + value + " (" + origin() + ")";
   }
 
-  /** The setting as people may see it. */
+  /** The setting for display, with a password masked. */
   public Setting withoutSecret() {
 
     return isStoredSecret()

@@ -20,8 +20,8 @@ public final class Inquiry {
    * The answer of one node.
    *
    * @param content empty if the node has not answered
-   * @param reason why it has not
-   * @param receivedMillis by this node's clock, since 1970
+   * @param reason why the node has not answered
+   * @param receivedMillis the time of receipt by this node's clock, since 1970
    */
   public record Answer(
       String node, Optional<Element> content, String reason, long receivedMillis) {}
@@ -36,7 +36,7 @@ public final class Inquiry {
     return answers(session, Element.of("ask-nodes").plus(question), nodes);
   }
 
-  /** The same for a question about agents, which a reader of the whole CIB may not ask. */
+  /** Asks the nodes about agents. The right to read the whole CIB is not enough for this. */
   public static List<Answer> askAgents(Session session, Element question, List<String> nodes)
       throws AdminException {
     return answers(session, Element.of(ValidationCall.REQUEST).plus(question), nodes);
@@ -64,7 +64,7 @@ public final class Inquiry {
     }
   }
 
-  /** The controller knows only the user of this process. The CIB's history has the same rule. */
+  /** Refuses a restricted user, whom the controller can't see, by querying the CIB's history. */
   public static void requireUnrestricted(Session session) throws AdminException {
     String user = session.environment(CibAccess.USER_VARIABLE);
     if (!user.isEmpty()) {

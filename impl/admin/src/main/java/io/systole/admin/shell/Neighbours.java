@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The other nodes of a cluster on one machine, such as a demo. They are reached without ssh. */
+/** Finds other nodes that run on this machine, as in a demo. They are reached without ssh. */
 public final class Neighbours {
 
   private Neighbours() {}
@@ -33,7 +33,7 @@ public final class Neighbours {
     }
   }
 
-  /** A loopback address is of use to nodes of one machine alone. */
+  /** Whether the node has a loopback address, which only nodes on this machine can reach. */
   private static boolean isOnThisMachine(NodeConfiguration self, String node) {
     return self.engine().members().stream()
         .filter(member -> NodeName.same(member.node().value(), node))

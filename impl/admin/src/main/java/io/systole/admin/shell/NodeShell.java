@@ -19,16 +19,16 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * The shell of a node. Other nodes are reached by ssh with the caller's own keys: the daemons run
- * no scripts for anybody, and may be down just when this is needed.
+ * no scripts for anybody, and may be down just when a shell is needed.
  *
- * @param launcher takes one command line of a shell as its last argument
+ * @param launcher the program and arguments to which a shell command line is appended
  */
 public record NodeShell(String node, ImmutableList<String> launcher, Duration limit)
     implements Shell {
-  /** For questions. */
+  /** The time limit for queries. */
   public static final Duration BRIEF = Duration.ofMinutes(2);
 
-  /** For what waits until resources have stopped. */
+  /** The time limit for scripts that wait until resources have stopped. */
   public static final Duration LONG = Duration.ofMinutes(30);
 
   private static final int MAX_OUTPUT_BYTES = 256 << 20;

@@ -12,13 +12,13 @@ import java.util.Optional;
 /** Runs scripts on one machine. */
 @FunctionalInterface
 public interface Shell {
-  /** How a script has ended. */
+  /** The exit status and output of a script. */
   record Result(int status, String out, String err) {}
 
-  /** Runs a script of {@code sh -e} with this standard input. */
+  /** Runs a script by {@code sh -e} with this standard input. */
   Result run(String script, ByteSource input) throws AdminException;
 
-  /** The output of a script; empty if it has failed. */
+  /** The output of a script; empty if the script has failed. */
   default Optional<String> ask(String script) throws AdminException {
     Result result = run(script, ByteSource.empty());
     return result.status() == 0 ? Optional.of(result.out().strip()) : Optional.empty();
@@ -56,7 +56,7 @@ public interface Shell {
     }
   }
 
-  /** One word of a script, whatever the text is. */
+  /** Quotes any text as one word of a shell script. */
   static String quoted(String text) {
     return "'" + text.replace("'", "'\\''") + "'";
   }

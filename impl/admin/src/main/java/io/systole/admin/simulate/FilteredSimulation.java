@@ -69,7 +69,7 @@ public final class FilteredSimulation {
         .write(title, request.extras());
   }
 
-  /** A hidden name gets the answer of one that does not exist. */
+  /** Refuses a hidden name with the same error as a name that does not exist. */
   private static void requireReadable(Visibility visibility, Request request)
       throws AdminException {
     if (visibility.showsCluster()) {

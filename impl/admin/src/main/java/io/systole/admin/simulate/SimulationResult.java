@@ -13,13 +13,13 @@ import io.systole.scheduler.simulate.Simulation;
 import java.util.Optional;
 
 /**
- * The facts of a simulation.
+ * The result of a simulation.
  *
- * @param before the status that was planned from, with the injected events
+ * @param before the status on which the plan is based, with the injected events
  * @param steps empty if no plan was asked for
- * @param after the status after the transition, if it was executed
- * @param complaints about requests that could not be simulated
- * @param report all of it as {@code crm_simulate} prints it
+ * @param after the status after the transition, if that was executed
+ * @param complaints messages about requests that could not be simulated
+ * @param report the whole result as {@code crm_simulate} prints it
  */
 public record SimulationResult(
     Simulation.End end,
@@ -46,7 +46,7 @@ public record SimulationResult(
     return steps.equals(other.steps) && before.equals(other.before) && after.equals(other.after);
   }
 
-  /** The result of {@code systole simulate}. */
+  /** Asks for the result of {@code systole simulate}. */
   public record Simulated(Request request) implements CibQuestion<SimulationResult> {
     @Override
     public Class<SimulationResult> result() {

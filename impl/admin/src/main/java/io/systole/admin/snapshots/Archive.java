@@ -37,12 +37,12 @@ import java.util.Set;
 
 /**
  * Fetches the snapshots of nodes: through the cluster, else from the local files or by ssh. A node
- * that cannot be asked is a gap, and is not asked again. It is for users who may read the whole
- * CIB.
+ * that does not answer is recorded as a gap, and is not asked again. The caller must have the right
+ * to read the whole CIB.
  */
 public final class Archive {
 
-  /** The answer of a controller from before the first version that keeps plans. */
+  /** The answer of a controller whose version is too old to keep plans. */
   private static final String UNKNOWN_QUESTION = "it does not know <" + SnapshotQuery.TAG + ">";
 
   private final Session session;
@@ -50,10 +50,10 @@ public final class Archive {
   private final List<String> nodes;
   private final Set<Timeline.Gap> gaps = new LinkedHashSet<>();
 
-  /** The nodes that have answered, but not through the cluster. */
+  /** The routes to the nodes that have answered by ssh or from local files. */
   private final Map<String, Route> detours = new HashMap<>();
 
-  /** The way to a node that does not answer through the cluster. */
+  /** Opens a shell on a node that does not answer through the cluster. */
   @FunctionalInterface
   public interface Shells {
     Shell of(String node, String self) throws AdminException;
@@ -72,14 +72,14 @@ public final class Archive {
     this.shells = shells.filter(_ -> !session.actsForAnother());
   }
 
-  /** For the nodes of a selection, and by ssh if it allows that. */
+  /** An archive for the nodes of a selection. It uses ssh if the selection allows that. */
   public static Archive of(Session session, Selection selection) throws AdminException {
     Shells ssh = (node, self) -> NodeShell.of(node, self, NodeShell.BRIEF);
     return new Archive(
         session, selection.names(session), Optional.of(ssh).filter(_ -> selection.ssh()));
   }
 
-  /** This node's own answer to a question, for another node that has logged in. */
+  /** Answers a question from this node's files, for another node that has logged in by ssh. */
   public static Element answer(Session session, Element question) throws AdminException {
     session.requireOwnCluster();
     Inquiry.requireUnrestricted(session);
@@ -90,7 +90,7 @@ public final class Archive {
     }
   }
 
-  /** The entries of all nodes in the query's order, at most its limit from each. */
+  /** The snapshots of all nodes, sorted as the query asks, and at most its limit per node. */
   public List<Kept> list(SnapshotQuery query) throws AdminException {
     List<Kept> all = new ArrayList<>();
     Element question = query.toXml();
@@ -114,8 +114,8 @@ public final class Archive {
   }
 
   /**
-   * A snapshot for an answer. Its failures do not quote the passwords of that time, which no later
-   * filter knows. Empty, with a gap, if it is damaged or its node has gone.
+   * Reads a snapshot, and removes the passwords of that time from its exit reasons, since no later
+   * filter knows them. Empty, with a gap recorded, if the file is damaged or its node is gone.
    */
   public Optional<Snapshot> read(Kept kept) throws AdminException {
     return packed(kept)
@@ -123,7 +123,7 @@ public final class Archive {
         .map(one -> new Snapshot(one.summary(), new Redaction(_ -> false).exitReasons(one.cib())));
   }
 
-  /** The file of a snapshot. Empty, with a gap, if it cannot be fetched. */
+  /** The bytes of a snapshot's file. Empty, with a gap recorded, if the fetch fails. */
   public Optional<byte[]> packed(Kept kept) throws AdminException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     try {
@@ -142,7 +142,7 @@ public final class Archive {
     }
   }
 
-  /** Empty, with a gap, if the bytes are damaged. */
+  /** Decodes a snapshot. Empty, with a gap recorded, if the bytes are damaged. */
   public Optional<Snapshot> unpacked(Kept kept, byte[] packed) {
     try {
       return Optional.of(SnapshotCodec.unpack(packed));

@@ -8,7 +8,7 @@ import io.systole.node.snapshots.Snapshot;
 import io.systole.node.snapshots.SnapshotName;
 import java.time.Instant;
 
-/** A snapshot in the list of a node. */
+/** A snapshot that a node keeps, with its name and summary but without its content. */
 public record Kept(String node, SnapshotName name, Snapshot.Summary summary) {
 
   public Instant time() {

@@ -18,7 +18,7 @@ import io.systole.xml.Element;
  * A snapshot, planned again.
  *
  * @param explained the plan with the reasons for its scores
- * @param faithful false if the DC had another graph, since it ran another version
+ * @param faithful false if the DC computed another graph, because it ran another version
  */
 public record Replay(Plan explained, boolean faithful) {
 
@@ -28,7 +28,7 @@ public record Replay(Plan explained, boolean faithful) {
       return new Replay(
           Forecast.explained(snapshot.cib(), snapshot.summary().nowSeconds(), Origin.LIVE), true);
     }
-    // Plans as the DC did: at its time, with its ages of failures, and beside its operations.
+    // Plan as the DC did: with its time, its ages of failures, and its running operations.
     Plan plan =
         LivePlan.reading(cib -> read(snapshot, cib))
             .explaining()
@@ -55,7 +55,7 @@ public record Replay(Plan explained, boolean faithful) {
     return decision.replaceFirst(" because .*", "");
   }
 
-  /** The CIB with the time at which commands judge a saved one. */
+  /** The snapshot's CIB with {@code execution-date}, so commands evaluate it at that time. */
   public static Element dated(Snapshot snapshot) {
     return snapshot.cib().with("execution-date", Long.toString(snapshot.summary().nowSeconds()));
   }

@@ -6,15 +6,15 @@ import io.systole.admin.timeline.StepTexts;
 import java.time.Instant;
 
 /**
- * A kept plan or state, as an answer names it.
+ * Describes the stored plan or state on which an answer is based.
  *
- * @param name unique on its node
- * @param node the node that keeps it
+ * @param name the snapshot's name, unique on its node
+ * @param node the node that keeps the snapshot
  * @param dc the DC of that time
- * @param time by the clock of {@code node}. As {@code --at} it selects this one
- * @param version of its CIB
- * @param steps of a plan; if a question names a resource or node, those that concern it
- * @param otherSteps the number of its further steps
+ * @param time the time by the clock of {@code node}; as {@code --at} it selects this snapshot
+ * @param version the version of the snapshot's CIB
+ * @param steps the plan's steps; only those of the resource or node that a question names
+ * @param otherSteps the number of the plan's other steps
  */
 public record Source(
     Kind kind,
@@ -26,7 +26,6 @@ public record Source(
     ImmutableList<String> steps,
     int otherSteps) {
 
-  /** The two kinds of what is kept. */
   public enum Kind {
     /** The input of a plan of the DC. */
     PLAN,
@@ -34,7 +33,7 @@ public record Source(
     STATE
   }
 
-  /** Its name, origin and time, as part of a sentence. */
+  /** The snapshot's name, origin and time, as part of a sentence. */
   public String text() {
     String when = EventTexts.TIME.format(time);
     return kind == Kind.PLAN
@@ -42,7 +41,7 @@ public record Source(
         : "the state that " + node + " kept at " + when + ", under the DC " + dc;
   }
 
-  /** The same with steps such as "Move db from n1 to n2". */
+  /** A copy whose steps are in plain words, such as "Move db from n1 to n2". */
   public Source inWords() {
     ImmutableList<String> plain =
         steps.stream().map(StepTexts::plain).collect(ImmutableList.toImmutableList());

@@ -23,9 +23,9 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * The shell traces of a resource's next calls, without secrets.
+ * The shell traces of the next calls of a resource's agent, without secrets.
  *
- * @param calls fewer than were asked for if the time has run out
+ * @param calls the traced calls; fewer than requested if the time has run out
  * @param untraced for each node that has not traced all the time, a sentence with the reason
  */
 public record AgentTrace(
@@ -37,8 +37,8 @@ public record AgentTrace(
   /**
    * One call of an agent.
    *
-   * @param result in words
-   * @param omittedBytes at the beginning of a long trace
+   * @param result the result in words
+   * @param omittedBytes the number of bytes cut from the beginning of a long trace
    * @param lines the trace, and then the agent's standard error
    */
   public record Call(
@@ -71,7 +71,7 @@ public record AgentTrace(
   /**
    * The calls to wait for.
    *
-   * @param node all nodes if it is empty
+   * @param node the node to trace; empty for all nodes
    * @param limit the longest wait
    */
   public record Wanted(String resource, Optional<String> node, int calls, Duration limit) {
@@ -89,9 +89,9 @@ public record AgentTrace(
   }
 
   /**
-   * Waits for the calls. Each executor holds a question for a second unless a call ends.
+   * Polls for the calls. An executor answers when a call ends, or else after one second.
    *
-   * @param ended receives each call at once
+   * @param ended receives each call as soon as it has ended
    */
   public static AgentTrace of(Session session, Wanted wanted, Consumer<Call> ended)
       throws AdminException {

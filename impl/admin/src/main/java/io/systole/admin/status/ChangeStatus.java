@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Whether the cluster takes changes of the configuration, and the changes that need a person.
+ * Whether the cluster accepts changes of the configuration, and the changes that need a person.
  *
- * @param obstacle why it takes none
- * @param startsResources whether it has quorum, or ignores its loss
+ * @param obstacle why the cluster accepts no changes
+ * @param startsResources whether the cluster has quorum, or ignores its loss
  * @param waiting by node, the operations and commands whose changes wait for the obstacle to end
- * @param setAside by node, the files of configurations that have lost against another part's
+ * @param setAside by node, the files of configurations that lost against another partition's
  */
 public record ChangeStatus(
     Optional<Obstacle> obstacle,
@@ -27,7 +27,7 @@ public record ChangeStatus(
     ImmutableSortedMap<String, String> waiting,
     ImmutableSortedMap<String, String> setAside) {
 
-  /** The words of the DC. */
+  /** The DC's reason for refusing changes, and its advice. */
   public record Obstacle(String reason, String remedy) {}
 
   public static ChangeStatus of(ClusterState cluster) {
@@ -61,7 +61,7 @@ public record ChangeStatus(
     return obstacle.map(known -> sentence(known.remedy())).filter(text -> !text.isEmpty());
   }
 
-  /** One sentence per line; none if changes are taken and nothing is set aside. */
+  /** One sentence per line; none if changes are accepted and nothing is set aside. */
   public List<String> sentences() {
     List<String> lines = new ArrayList<>();
     obstacle.ifPresent(known -> {

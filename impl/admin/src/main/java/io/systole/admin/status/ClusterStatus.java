@@ -31,13 +31,13 @@ import java.util.stream.Stream;
 /**
  * The state of a cluster according to its CIB, ready to be shown.
  *
- * @param version the CIB's version, three numbers with dots between
- * @param maintenanceMode whether the cluster option of that name is set
- * @param dc the name of the coordinator, if there is one
- * @param nodes by name
- * @param resources in the order of the configuration
- * @param failures operations that failed, in the order of nodes
- * @param deviceTests of all fence devices, in the order of the configuration
+ * @param version the CIB's version, three numbers separated by dots
+ * @param maintenanceMode whether the cluster option {@code maintenance-mode} is set
+ * @param dc the name of the DC, if there is one
+ * @param nodes the nodes by name
+ * @param resources the resources, in the order of the configuration
+ * @param failures the failed operations, sorted by node
+ * @param deviceTests the last tests of all fence devices, in the order of the configuration
  */
 public record ClusterStatus(
     String version,
@@ -57,7 +57,7 @@ public record ClusterStatus(
     PENDING("pending"),
     UNCLEAN("UNCLEAN"),
     OFFLINE("OFFLINE"),
-    /** Access lists hide its state. */
+    /** Access lists hide the node's state. */
     UNKNOWN("unknown");
 
     private final String word;
@@ -74,10 +74,10 @@ public record ClusterStatus(
   /**
    * A node.
    *
-   * @param id the CIB's id of the node
-   * @param online whether it is a member, be it clean or not
-   * @param heldBack how often it was fenced, if that is why it is in standby
-   * @param fault why it is sick
+   * @param id the node's id in the CIB
+   * @param online whether the node is a member, even an unclean one
+   * @param heldBack how often the node was fenced, if that is the reason for its standby
+   * @param fault why the node counts as sick
    */
   public record Node(
       String id,
@@ -88,17 +88,17 @@ public record ClusterStatus(
       Optional<String> fault) {}
 
   /**
-   * A resource with all below it.
+   * A resource with its members.
    *
    * @param kind {@code primitive}, {@code group}, {@code clone} or {@code bundle}
    * @param agent such as {@code ocf:systole:Dummy}; empty for all but primitives
-   * @param active where it is active, with its role there; for a bundle where its containers are;
-   *     empty for groups and clones
-   * @param uncleanOn the lost nodes on which it may still run, because they are not fenced yet
-   * @param underWay its running operations, or those of its containers. A role counts as {@code
-   *     active} from the end of the operation that leads to it
-   * @param wanted the role that its meta-attribute {@code target-role} asks for, if any
-   * @param stateHidden whether access lists hide where it is active
+   * @param active the role on each node where the resource is active; for a bundle the nodes of its
+   *     containers; empty for groups and clones
+   * @param uncleanOn the lost nodes on which the resource may still run, as they are not fenced yet
+   * @param underWay the running operations of the resource or its containers. A role appears in
+   *     {@code active} only after the operation that leads to it has ended
+   * @param wanted the role that the meta-attribute {@code target-role} asks for, if any
+   * @param stateHidden whether access lists hide where the resource is active
    */
   public record Resource(
       String id,
@@ -111,7 +111,7 @@ public record ClusterStatus(
       ImmutableList<Resource> children,
       boolean stateHidden) {
 
-    /** By node, a word such as "Started" or "Stopping". Empty if it is stopped. */
+    /** By node, a word such as "Started" or "Stopping". Empty for a stopped resource. */
     public ImmutableSortedMap<String, String> states() {
       TreeMap<String, String> states = new TreeMap<>(Maps.transformValues(active, Role::word));
       for (RunningOperation one : underWay) {
@@ -124,12 +124,12 @@ public record ClusterStatus(
       return ImmutableSortedMap.copyOfSorted(states);
     }
 
-    /** This resource and all below it. */
+    /** This resource and all its descendants. */
     Stream<Resource> all() {
       return Stream.concat(Stream.of(this), children.stream().flatMap(Resource::all));
     }
 
-    /** This resource and all below it that are primitives. */
+    /** The primitives among this resource and its descendants. */
     public ImmutableList<Resource> primitives() {
       if (kind.equals("primitive")) {
         return ImmutableList.of(this);
@@ -161,11 +161,11 @@ public record ClusterStatus(
   /**
    * An operation that failed.
    *
-   * @param intervalMillis of a recurring operation, else 0
+   * @param intervalMillis the interval of a recurring operation, else 0
    * @param time when the result was recorded, if the history has that
-   * @param returnCode what the agent returned
-   * @param result that code in words, or why the agent returned none
-   * @param reason the agent's own words, or the empty string
+   * @param returnCode the agent's exit code
+   * @param result the exit code in words, or why the agent returned none
+   * @param reason the agent's exit reason, or the empty string
    */
   public record Failure(
       String resource,
@@ -177,7 +177,7 @@ public record ClusterStatus(
       String result,
       String reason) {
 
-    /** Describes the failures of one cluster. Their reasons have no secret of its configuration. */
+    /** A converter for a cluster's failed operations, which masks secrets in their reasons. */
     public static Function<FailedOperation, Failure> reader(ClusterState cluster) {
       Supplier<Redaction> secrets =
           Suppliers.memoize(() -> {
@@ -202,7 +202,7 @@ public record ClusterStatus(
           reason(failed, secrets));
     }
 
-    /** The executor hides secrets in a reason, but the history may be Pacemaker's. */
+    /** Masks secrets again. The executor does so, but Pacemaker may have written the history. */
     private static String reason(FailedOperation failed, Supplier<Redaction> secrets) {
       String reason = failed.entry().xml().attribute("exit-reason", "");
       if (reason.isEmpty()) {
@@ -218,7 +218,7 @@ public record ClusterStatus(
       return secrets.get().of(AgentSecrets.of(parameters, parameters).hiddenIn(reason));
     }
 
-    /** The name of its operation as a noun. */
+    /** The failed operation as a noun, such as "probe". */
     public String noun() {
       return switch (Task.of(operation)) {
         case MONITOR -> intervalMillis == 0 ? "probe" : "monitor";
@@ -232,7 +232,7 @@ public record ClusterStatus(
       return noun() + " failed on " + node + " (" + (reason.isEmpty() ? result : reason) + ")";
     }
 
-    /** The failure on one line, for people. */
+    /** The failure as one line of readable text. */
     public String text() {
       return PlainText.line(
           String.format(
@@ -253,7 +253,7 @@ public record ClusterStatus(
     return node != null && node.online();
   }
 
-  /** The resource of that id, wherever it stands. */
+  /** The resource with this id, even inside a group, clone or bundle. */
   public Optional<Resource> resource(String id) {
     return resources.stream().flatMap(Resource::all).filter(r -> r.id().equals(id)).findFirst();
   }
@@ -273,7 +273,7 @@ public record ClusterStatus(
     return new StatusSummary(cib, nowEpochSeconds).read();
   }
 
-  /** The nodes and resources alone. */
+  /** Asks for the status of nodes and resources, without the rest of a status report. */
   public record Summary() implements CibQuestion<ClusterStatus> {
     @Override
     public Class<ClusterStatus> result() {

@@ -14,13 +14,14 @@ import java.util.Optional;
 public record ConfigurationLog(ImmutableList<Entry> entries) {
 
   /**
-   * One configuration.
+   * One version of the configuration.
    *
-   * @param number names the entry on this node
-   * @param user who changed it; empty, like the node, if it came from another node as a whole
-   * @param changes how many changes its patchset has
+   * @param number the entry's number on this node
+   * @param user the user who made the change; empty, like the node, if the whole configuration came
+   *     from another node
+   * @param changes the number of changes in the patchset
    * @param author such as "the agent of db"; empty if the client has stated none
-   * @param summary names the first objects that differ; empty in an entry of version 0.2.0 or older
+   * @param summary the first objects that differ; empty in an entry of version 0.2.0 or older
    */
   public record Entry(
       long number,
@@ -54,7 +55,7 @@ public record ConfigurationLog(ImmutableList<Entry> entries) {
   /**
    * Reads one configuration.
    *
-   * @param number as the user has given it
+   * @param number the entry's number, as the user has typed it
    */
   public static Revision revision(Session session, String number) throws AdminException {
     if (!number.matches("[0-9]{1,18}")) {

@@ -21,11 +21,11 @@ import java.util.Optional;
 /**
  * The part of the status that is not in the CIB. The daemons of one node report it.
  *
- * @param runningFencings of the nodes that have to be fenced
+ * @param runningFencings the pending fencings of unclean nodes
  * @param alerts the last results of this node, by alert and recipient
  * @param strangers nodes that the embedded engine has rejected
  * @param unanswered a sentence for each question about fencing or the store that got no answer
- * @param store empty if the node has no store for applications, or if it does not answer
+ * @param store the store for applications; empty if the node has none, or it does not answer
  */
 public record DaemonStatus(
     ImmutableList<FailingFencing> failingFencings,
@@ -46,8 +46,8 @@ public record DaemonStatus(
   /**
    * The last call of an alert agent for one recipient.
    *
-   * @param kind of the event, such as {@code node}
-   * @param status {@code ok}, or how it failed
+   * @param kind the kind of the event, such as {@code node}
+   * @param status {@code ok}, or how the call failed
    */
   public record AlertResult(
       String alert,
@@ -142,12 +142,12 @@ public record DaemonStatus(
           .sorted(Comparator.comparing(AlertResult::alert).thenComparing(AlertResult::recipient))
           .collect(toImmutableList());
     } catch (AdminException e) {
-      // The rest of the status is known, and shows whether the node takes part.
+      // Omit the alerts. The rest of the status shows whether the node takes part.
       return ImmutableList.of();
     }
   }
 
-  /** Corosync checks its own node list. */
+  /** The nodes that JGroups has rejected. Corosync checks its own node list. */
   private static ImmutableList<String> strangers(Session session, ClusterClient client) {
     try {
       return session.configuration().engine().type() == EngineType.JGROUPS

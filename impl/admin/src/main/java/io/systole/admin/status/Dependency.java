@@ -22,13 +22,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One relation between two resources that a constraint makes. Sets, tags and templates are
+ * A relation between two resources that a constraint creates. Sets, tags and templates are
  * resolved.
  *
  * @param constraint the id of the constraint
  * @param primary the resource that comes first, or whose node decides
- * @param primaryDetail its action in an order, or its role in a colocation; else the empty string
- * @param score of a colocation; INFINITY (1000000) for a mandatory ordering and 0 for another one
+ * @param primaryDetail the primary's action in an ordering, or its role in a colocation; else the
+ *     empty string
+ * @param score a colocation's score; INFINITY (1000000) for a mandatory ordering, else 0
  */
 public record Dependency(
     String constraint,
@@ -39,7 +40,6 @@ public record Dependency(
     String dependentDetail,
     int score) {
 
-  /** The type of the constraint. */
   public enum Kind {
     ORDER,
     /** An ordering that only forbids to run two actions at the same time. */
@@ -71,7 +71,7 @@ public record Dependency(
     return ImmutableList.copyOf(all.values());
   }
 
-  /** An ordering for "some of these" leads through a point in time, which is no resource. */
+  /** An ordering on "some of these" passes through a pseudo action, which is bridged here. */
   private static Stream<Dependency> orders(List<OrderingConstraint> orders) {
     ListMultimap<String, OrderingConstraint.End> beforePoint = ArrayListMultimap.create();
     orders.stream()
@@ -117,7 +117,7 @@ public record Dependency(
         one.score());
   }
 
-  /** The instances of a clone have no element in the configuration. */
+  /** An instance is named by its clone or bundle, as it has no element in the configuration. */
   private static String name(Resource resource) {
     return resource.top().isClone() || resource.top().isBundle()
         ? resource.top().id()

@@ -11,13 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The last successful and the last failed test of a fence device. The results are node attributes
- * of the node that had asked the device, so that every node shows them.
+ * The last successful and the last failed test of a fence device. The results are stored as
+ * attributes of the testing node, so that every node can show them.
  *
- * @param device the id of its resource
- * @param success of the last test that the device has answered, or of its last fencing, on any node
- * @param failure of the last test or fencing that it did not answer, unless the same node had an
- *     answer later
+ * @param device the id of the device's resource
+ * @param success the device's last successful test or fencing, on any node
+ * @param failure the last failed test or fencing, unless the same node succeeded later
  */
 public record FenceDeviceTest(String device, Optional<When> success, Optional<When> failure) {
   private static final String SUCCESS = "fence-test-ok-";
@@ -26,7 +25,7 @@ public record FenceDeviceTest(String device, Optional<When> success, Optional<Wh
   /** A node that has tested a device, and when, in seconds since 1970. */
   public record When(String node, long seconds) {}
 
-  /** Notes what a node's test of a device has shown. */
+  /** Stores the result of a node's test of a device as a node attribute. */
   public static void note(
       ClusterClient cluster, String device, boolean answered, String node, long nowSeconds)
       throws AdminException {
@@ -36,7 +35,7 @@ public record FenceDeviceTest(String device, Optional<When> success, Optional<Wh
     }
   }
 
-  /** Reads the tests of a device from the attributes, and its fencings from the sections. */
+  /** Reads a device's tests from node attributes, and its fencings from {@code sections}. */
   static FenceDeviceTest read(
       String device, ClusterState cluster, Map<String, DurationSection> sections) {
     Map<String, Long> successes = attribute(cluster, SUCCESS + device);
@@ -54,7 +53,7 @@ public record FenceDeviceTest(String device, Optional<When> success, Optional<Wh
     return new FenceDeviceTest(device, last(successes), last(failures));
   }
 
-  /** By the name of the node. */
+  /** The times in seconds that an attribute holds, by node name. */
   private static Map<String, Long> attribute(ClusterState cluster, String name) {
     Map<String, Long> seconds = new LinkedHashMap<>();
     for (Node node : cluster.nodes()) {

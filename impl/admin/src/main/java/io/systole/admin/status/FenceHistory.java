@@ -13,7 +13,6 @@ import java.util.Optional;
 /** The fencing operations that the cluster remembers, the oldest first. */
 public record FenceHistory(ImmutableList<Fencing> fencings) {
 
-  /** How far a fencing is. */
   public enum Status {
     PENDING,
     OK,
@@ -21,13 +20,13 @@ public record FenceHistory(ImmutableList<Fencing> fencings) {
   }
 
   /**
-   * One operation.
+   * One fencing operation.
    *
    * @param action {@code reboot}, {@code off} or {@code on}
    * @param executor the node that ran the fence agent
-   * @param client the program that asked; {@code controller} if the cluster did
-   * @param origin the node of that program
-   * @param reason why it failed, or the empty string
+   * @param client the requesting program; {@code controller} if the cluster itself asked
+   * @param origin the node of the requesting program
+   * @param reason why the fencing failed, or the empty string
    */
   public record Fencing(
       String id,

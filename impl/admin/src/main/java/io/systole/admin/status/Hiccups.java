@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Finds the resources of the {@link Hiccup}s in a status. */
+/** Matches each {@link Hiccup}, a record of tolerated failures, with its resource. */
 public final class Hiccups {
   private Hiccups() {}
 
   /** A hiccup with an instance of its primitive. */
   public record OfResource(Resource resource, Hiccup hiccup) {}
 
-  /** Those whose resource and node are still configured. */
+  /** The hiccups whose resource and node are still configured. */
   public static List<OfResource> of(ClusterState cluster) {
     List<Hiccup> all = Hiccup.all(cluster.cib());
     Map<String, Resource> byName = new HashMap<>();

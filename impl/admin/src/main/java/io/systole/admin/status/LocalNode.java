@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * This machine as a node, by its units and files. It needs no daemon, so automation can ask a
- * machine that is stopped or new.
+ * The state of this machine as a node, read from its systemd units and files. No daemon is needed,
+ * so automation can query a machine that is stopped or new.
  *
  * @param setup empty if the machine is not set up, or its files cannot be used
- * @param problem why its files cannot be used
- * @param hasCib whether it has stored a CIB; empty if the user may not see that
+ * @param problem why the machine's files cannot be used
+ * @param hasCib whether the machine has stored a CIB; empty if the user may not see that
  */
 public record LocalNode(
     ImmutableList<UnitStates.Unit> units,
@@ -30,7 +30,7 @@ public record LocalNode(
   /**
    * The cluster for which the machine is set up.
    *
-   * @param node the machine's name in it
+   * @param node the machine's node name in the cluster
    */
   public record Setup(
       String cluster,

@@ -16,10 +16,10 @@ import java.util.List;
 /**
  * The configuration of one resource.
  *
- * @param constraints the constraints that name it, directly or in a set
- * @param progress its running and waiting operations
+ * @param constraints the constraints that name the resource, directly or in a set
+ * @param progress the resource's running and waiting operations
  * @param settings the values in effect, with their origins and without passwords
- * @param watches empty unless the nodes were asked
+ * @param watches the watches for crashes; empty unless the nodes were asked
  */
 public record ResourceDefinition(
     String id,
@@ -50,7 +50,7 @@ public record ResourceDefinition(
         ImmutableList.of());
   }
 
-  /** The same, with the watches that the nodes report. */
+  /** The definition of a resource, with the watches for crashes that the nodes report. */
   public static ResourceDefinition of(Session session, Element cib, String id)
       throws AdminException {
     ResourceDefinition plain = of(cib, id);

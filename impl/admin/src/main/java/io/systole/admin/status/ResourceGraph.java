@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * Resources with the nodes on which they run and the constraints between them.
  *
  * @param dependencies the orderings, then the colocations
- * @param resources those that are part of no other one, in the order of the configuration
+ * @param resources the top-level resources, in the order of the configuration
  */
 public record ResourceGraph(
     ImmutableList<ClusterStatus.Node> nodes,
@@ -41,7 +41,7 @@ public record ResourceGraph(
    * The score that a location constraint gives a node now.
    *
    * @param constraint the id of the constraint, or of its rule
-   * @param promoted whether it counts only for the promoted role
+   * @param promoted whether the score applies only to the promoted role
    */
   public record Location(
       String constraint, String resource, String node, int score, boolean promoted) {
@@ -70,14 +70,14 @@ public record ResourceGraph(
         Location.all(cluster));
   }
 
-  /** By the id of each resource, the id of the outermost resource around it, or its own. */
+  /** Maps the id of each resource to the id of its top-level resource, which may be itself. */
   public ImmutableMap<String, String> outermost() {
     ImmutableMap.Builder<String, String> tops = ImmutableMap.builder();
     resources.forEach(top -> top.all().forEach(part -> tops.put(part.id(), top.id())));
     return tops.buildKeepingLast();
   }
 
-  /** Only this resource, all that it depends on, and all that depends on it. */
+  /** The subgraph of a resource, all its dependencies, and all its dependents. */
   public ResourceGraph around(String id) throws AdminException {
     ImmutableMap<String, String> tops = outermost();
     String start = tops.get(id);
@@ -96,7 +96,7 @@ public record ResourceGraph(
     return only(kept);
   }
 
-  /** Only this resource, and those that share a constraint with it. */
+  /** The subgraph of a resource and the resources that share a constraint with it. */
   public ResourceGraph beside(String id) {
     ImmutableMap<String, String> tops = outermost();
     String own = tops.getOrDefault(id, id);

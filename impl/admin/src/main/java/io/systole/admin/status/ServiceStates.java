@@ -25,42 +25,42 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Each service in one word, with its nodes and the steps that the cluster has yet to take. A
- * service is a resource that is part of no other one.
+ * The state of each service, with its nodes and the steps that the cluster has yet to take. A
+ * service is a top-level resource.
  *
- * @param steps of the plan, without those on resources that the CIB does not define
+ * @param steps the plan's steps, except those on resources that the CIB does not define
  */
 public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step> steps) {
 
   /** The state of a service, the most urgent first. */
   public enum State {
-    /** A part of it is active or promoted more often than allowed. */
+    /** A part of the service is active or promoted more often than allowed. */
     TOO_MANY,
-    /** It does not work, and the cluster has no step that helps. */
+    /** The service does not work, and the cluster has no step that helps. */
     DOWN,
-    /** It does not work, and the cluster is about to start it. */
+    /** The service does not work, and the cluster is about to start it. */
     STARTING,
-    /** It does not work, and this site lacks its ticket. */
+    /** The service does not work, and this site lacks its ticket. */
     NO_TICKET,
-    /** A part of it has failed, is missing, or is active against the configuration. */
+    /** A part of the service has failed, is missing, or is active against the configuration. */
     DEGRADED,
-    /** It is active, and the cluster is about to move, restart or stop a part of it. */
+    /** The service is active, and the cluster is about to move, restart or stop a part. */
     CHANGING,
-    /** The cluster does not act on it. */
+    /** The cluster does not act on the service. */
     UNMANAGED,
-    /** An administrator has stopped it. */
+    /** An administrator has stopped the service. */
     STOPPED,
-    /** An administrator has stopped some of its members. */
+    /** An administrator has stopped some members of the service. */
     PARTLY_STOPPED,
     RUNNING,
-    /** The CIB has no status, or access lists hide it. */
+    /** The CIB has no status, or access lists hide the service's state. */
     UNKNOWN
   }
 
-  /** The part that a service has on one node, the most urgent first. */
+  /** The state of a service on one node, the most urgent first. */
   public enum Activity {
     TOO_MANY,
-    /** It was active there when the node was lost. */
+    /** The service was active on the node when the node was lost. */
     LOST,
     FAILED,
     STOPPING,
@@ -68,9 +68,9 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     MIGRATING,
     DEMOTING,
     PROMOTING,
-    /** It is not active there yet. */
+    /** The service is planned on the node, but not active there yet. */
     PLANNED,
-    /** Some members of its group are not active. */
+    /** Some members of the group are not active. */
     IN_PART,
     PROMOTED,
     UNPROMOTED,
@@ -81,8 +81,8 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
    * One service.
    *
    * @param kind such as {@code group}
-   * @param works whether it serves its clients now
-   * @param places by the name of the node
+   * @param works whether the service serves its clients now
+   * @param places the service's state on each node, by node name
    */
   public record Service(
       String id,
@@ -93,7 +93,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
       ImmutableList<InstanceHealth> primitives,
       ImmutableSortedMap<String, Activity> places) {
 
-    /** The ids of its primitives. */
+    /** The ids of the service's primitives. */
     public List<String> members() {
       return primitives.stream().map(InstanceHealth::resource).toList();
     }
@@ -137,7 +137,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
         .toList();
   }
 
-  /** The service of that id, or the one that has such a primitive. */
+  /** The service that has this id, or that contains a primitive with this id. */
   public Optional<Service> around(String id) {
     return services.stream()
         .filter(one -> one.id().equals(id) || one.members().contains(id))

@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The first of the configurations that this node has set aside, and that nobody has dismissed.
+ * The first configuration that this node has set aside and that nobody has dismissed.
  *
- * @param count how many there are
- * @param difference from the present configuration to that one
+ * @param count the number of configurations that are set aside
+ * @param difference the changes from the present configuration to the set-aside configuration
  */
 public record SetAside(int count, Optional<String> file, ConfigurationDiff difference) {
 
@@ -26,7 +26,7 @@ public record SetAside(int count, Optional<String> file, ConfigurationDiff diffe
         ConfigurationDiff.between(present, answer.child("cib").orElse(present)));
   }
 
-  /** Takes the configuration out of the status, and returns its new file. */
+  /** Removes the set-aside configuration from the status, and returns its new file name. */
   public Optional<String> dismiss(Session session) throws AdminException {
     if (file.isEmpty()) {
       return Optional.empty();

@@ -38,7 +38,7 @@ public record StatusFilter(Visibility visibility) {
         keep(own.deviceTests(), one -> visibility.shows(one.device())));
   }
 
-  /** It has the constraints that the user can read, as far as they hold in the whole CIB. */
+  /** The graph with the constraints that the user can read and that hold in the whole CIB. */
   public ResourceGraph graph(Element cib, long nowEpochSeconds) {
     ResourceGraph whole = ResourceGraph.of(cib, nowEpochSeconds);
     if (visibility.showsAll()) {
@@ -86,7 +86,7 @@ public record StatusFilter(Visibility visibility) {
             Optional.empty());
   }
 
-  /** The definitions are the user's, and the states those of the whole CIB. */
+  /** Combines the definitions that the user can read with the states from the whole CIB. */
   private ImmutableList<ClusterStatus.Resource> resources(
       List<ClusterStatus.Resource> own, ClusterStatus whole) {
     return own.stream()

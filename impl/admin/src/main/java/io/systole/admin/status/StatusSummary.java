@@ -26,17 +26,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Sums up the state of a cluster, as the scheduler understands it, for a short display. */
+/** Summarizes the state of a cluster, as the scheduler reads it, for a short display. */
 public final class StatusSummary {
 
   private final Element cib;
 
-  /** The state from finished operations only. A starting resource is not active in it yet. */
+  /** The state from finished operations only. A starting resource is not yet active. */
   private final ClusterState cluster;
 
   private final ImmutableList<RunningOperation> running;
 
-  /** By the id in the configuration: a resource, or all its instances if it is cloned. */
+  /** By configured id, the resource itself or all its clone instances. */
   private final ImmutableListMultimap<String, io.systole.scheduler.state.Resource> instances;
 
   public StatusSummary(Element cib, long nowEpochSeconds) {
@@ -53,7 +53,7 @@ public final class StatusSummary {
     return Progress.of(cib, cluster, running, missingControllers);
   }
 
-  /** The state with the running operations as pending ones. */
+  /** The state in which the running operations count as pending. */
   public ClusterState present() {
     return RunningOperations.any(cib)
         ? ClusterState.readPresent(
@@ -69,7 +69,7 @@ public final class StatusSummary {
     return cluster;
   }
 
-  /** The instances of an anonymous clone share their name and their failures. */
+  /** The displayed name. Instances of an anonymous clone share their name and failures. */
   public static String name(io.systole.scheduler.state.Resource resource) {
     return resource.uniqueInstance() ? resource.id() : resource.configId();
   }
@@ -195,7 +195,7 @@ public final class StatusSummary {
     return instances.get(id).stream().findFirst().flatMap(found -> found.meta("target-role"));
   }
 
-  /** Where a primitive is active, instances of a clone included; not on nodes that are lost. */
+  /** A primitive's role on each online node where it or one of its instances is active. */
   private ImmutableSortedMap<String, Role> active(String id) {
     TreeMap<String, Role> active = new TreeMap<>();
     for (io.systole.scheduler.state.Resource instance : instances.get(id)) {

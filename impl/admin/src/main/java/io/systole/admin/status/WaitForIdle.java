@@ -75,7 +75,7 @@ public final class WaitForIdle {
    * Waits until nothing is left to do for some primitives. The operations of other resources may go
    * on.
    *
-   * @param primitives their ids in the configuration
+   * @param primitives the configured ids of the primitives
    */
   public record Settled(Set<String> primitives, Duration limit) implements Wait {
     @Override
@@ -144,7 +144,7 @@ public final class WaitForIdle {
     return work == Work.NONE || (work == Work.UNLESS_DC_RESTS && dcRests(cluster, cib));
   }
 
-  /** Empty if the CIB has not changed in that time. */
+  /** The newest CIB in the queue; empty if no change arrives within the time. */
   private static Optional<Element> latest(BlockingQueue<Optional<Element>> changes, long nanos)
       throws AdminException {
     try {
@@ -166,7 +166,7 @@ public final class WaitForIdle {
     }
   }
 
-  /** The work that a cluster has left. */
+  /** Whether a cluster has work left. {@code UNLESS_DC_RESTS} needs a query of the DC. */
   public enum Work {
     NONE,
     UNLESS_DC_RESTS,
@@ -187,7 +187,7 @@ public final class WaitForIdle {
         : Work.NONE;
   }
 
-  /** The same for a whole CIB, planned in this process. */
+  /** The work left in a whole CIB, which is planned in this process. */
   public static Work work(Element cib, Optional<Set<String>> primitives) {
     return primitives.filter(ids -> onlyOthersAreBusy(cib, ids)).isPresent()
         ? Work.NONE
@@ -209,7 +209,7 @@ public final class WaitForIdle {
         : work(cib, cluster.schedule(cib));
   }
 
-  /** Whether the DC has nothing left to do for this very CIB. */
+  /** Whether the DC has nothing left to do for exactly this version of the CIB. */
   private static boolean dcRests(ClusterClient cluster, Element cib) {
     try {
       String dc = cluster.controllerState().attribute("dc", "");
@@ -234,8 +234,8 @@ public final class WaitForIdle {
   }
 
   /**
-   * Whether the cluster has work left, for some primitives or for any. The hidden members of their
-   * groups count too.
+   * Asks whether work is left for some primitives, including the hidden members of their groups, or
+   * else for any resource.
    */
   public record WorkLeft(Optional<Set<String>> primitives) implements CibQuestion<Work> {
     @Override

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * Whether the crash of a primitive is noticed at once.
  *
- * @param node empty if no node watches it
+ * @param node the watching node; empty if no node watches the primitive
  * @param detail the watched processes or unit, or else the reason why there are none
  */
 public record Watch(String resource, String node, boolean watched, String detail) {

@@ -17,7 +17,7 @@ public final class WatchdogRefusals {
     return WatchdogWait.of(cluster.options().values()).isSet();
   }
 
-  /** The fencer's {@code <watchdog-refusal>} elements. It is asked only if there can be any. */
+  /** The fencer's {@code <watchdog-refusal>} elements, if the cluster relies on watchdogs. */
   public static ImmutableList<Element> of(ClusterClient client, ClusterState cluster)
       throws AdminException {
     return isReliedOn(cluster)

@@ -13,21 +13,21 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
- * Lets work on a node wait for the replicas of the store. Without a store nothing waits.
+ * Waits for the store's replicas during work on a node. Without a store, there is no wait.
  *
- * @param limit of each wait
+ * @param limit the longest time of each wait
  */
 public record ReplicaWaits(Session session, Duration limit) {
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(250);
 
-  /** A longer wait is announced. */
+  /** A wait that takes longer is announced to the user. */
   private static final Duration QUIET = Duration.ofSeconds(2);
 
   /**
-   * Waits until the replicas of the other online nodes take every write.
+   * Waits until the replicas of the other online nodes receive every write.
    *
-   * @param force whether the end of the time is only a warning
+   * @param force whether a timeout is only a warning
    */
   public void untilSpared(String node, List<String> online, boolean force) throws AdminException {
     List<String> others = online.stream().filter(one -> !NodeName.same(one, node)).toList();
@@ -68,7 +68,7 @@ public record ReplicaWaits(Session session, Duration limit) {
                     .isPresent());
   }
 
-  /** No time helps a store that waits for an administrator. */
+  /** Whether waiting can help. It cannot if the store needs consent or lacks quorum. */
   static boolean isBehind(StoreStatus status, List<String> nodes) {
     if (status.waitsFor("needs-consent") || status.waitsFor("no-quorum")) {
       return false;
@@ -80,7 +80,7 @@ public record ReplicaWaits(Session session, Duration limit) {
             .anyMatch(one -> one != StoreStatus.Standing.IN && one != StoreStatus.Standing.OFFLINE);
   }
 
-  /** A store that an older version still serves has no members to change. */
+  /** Whether the membership is as wanted. A store of an older version records no members. */
   static boolean hasChanged(StoreStatus status, String node, boolean member) {
     return status.members().isEmpty()
         || (!status.changing() && status.members().contains(node) == member);
@@ -108,7 +108,7 @@ public record ReplicaWaits(Session session, Duration limit) {
     }
   }
 
-  /** Returns the last status. No event announces the socket of a daemon, or the start of a term. */
+  /** Returns the last status. Polls, since no event signals a new socket or a new term. */
   private Optional<StoreStatus> poll(Duration longest, Predicate<Optional<StoreStatus>> done)
       throws AdminException {
     Stopwatch watch = Stopwatch.createStarted();
@@ -120,7 +120,7 @@ public record ReplicaWaits(Session session, Duration limit) {
     return status;
   }
 
-  /** Empty while this node's replica does not answer. */
+  /** The store's status; empty while this node's replica does not answer. */
   private Optional<StoreStatus> status() throws AdminException {
     try {
       return Optional.of(new StoreAdministration(session).status());

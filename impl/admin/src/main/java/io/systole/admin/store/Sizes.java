@@ -2,7 +2,7 @@ package io.systole.admin.store;
 
 import java.util.Locale;
 
-/** Sizes for people. */
+/** Formats sizes in bytes as readable text. */
 public final class Sizes {
   private Sizes() {}
 

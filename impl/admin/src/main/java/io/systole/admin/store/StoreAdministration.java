@@ -11,7 +11,7 @@ import java.time.Duration;
 
 /** The actions of an administrator on the store for applications. */
 public record StoreAdministration(Session session) {
-  /** A store of the greatest size reaches all replicas within this time. */
+  /** Even the largest store is copied to all replicas within this time. */
   private static final Duration LONGEST_CHANGE = Duration.ofMinutes(30);
 
   public StoreStatus status() throws AdminException {
@@ -20,14 +20,12 @@ public record StoreAdministration(Session session) {
     }
   }
 
-  /** Accepts the newest copy in reach, and returns the revision after its jump. */
+  /** Accepts the newest reachable copy. Returns the revision, which jumps ahead. */
   public long accept() throws AdminException {
     return replaceContents(client(), "accept");
   }
 
-  /**
-   * Sends a request that gives all replicas new contents, and returns the revision after its jump.
-   */
+  /** Has all replicas replace their contents. Returns the revision, which jumps ahead. */
   public static long replaceContents(ClusterClient client, String request) throws AdminException {
     return StoreStatus.number(client.store(Element.of(request), LONGEST_CHANGE), "revision");
   }
@@ -37,7 +35,7 @@ public record StoreAdministration(Session session) {
     new ReplicaWaits(session, limit).untilStarted();
   }
 
-  /** The settings of a node that has a store. */
+  /** The node's settings for the store. Fails if the node has no store. */
   static CoordinationSettings settings(NodeConfiguration node) throws AdminException {
     return node.coordination()
         .orElseThrow(() ->

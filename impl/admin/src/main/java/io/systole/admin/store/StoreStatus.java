@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * @param waiting why this replica answers no requests; empty while it serves
  * @param members the nodes whose replicas count for a majority; none until a term records them
  * @param changing whether the last change of the members is unfinished
- * @param replicas one for each node of the cluster
+ * @param replicas one replica per node of the cluster
  * @param warnings faults that do not stop the store, each with its remedy
  * @param closedPort why the configured port of the etcd interface is not open
  */
@@ -33,7 +33,7 @@ public record StoreStatus(
     ImmutableList<Replica> replicas,
     ImmutableList<String> warnings,
     Optional<String> closedPort) {
-  /** From this part of the limit on, the status warns. */
+  /** The fraction of the size limit from which the status warns. */
   private static final double NEARLY_FULL = 0.9;
 
   /**
@@ -46,43 +46,43 @@ public record StoreStatus(
   public record Waiting(String reason, String text) {}
 
   /**
-   * This replica's copy.
+   * The contents of this node's replica.
    *
-   * @param bytes of keys and leases
-   * @param maxBytes their limit
+   * @param bytes the size of the keys and leases
+   * @param maxBytes the limit for {@code bytes}
    */
   public record Contents(
       long revision, long keys, long leases, long bytes, long maxBytes, long historyBytes) {}
 
-  /** The part that a replica has in the store. */
+  /** Whether and how a replica takes part in the store. */
   public enum Standing {
-    /** It takes every write. */
+    /** The replica receives every write. */
     IN,
-    /** It waits, or catches up. */
+    /** The replica waits, or catches up. */
     OUT,
-    /** Its process does not answer. */
+    /** The replica's process does not answer. */
     SILENT,
-    /** Its node is up, but its process takes no part. */
+    /** The node is up, but the replica's process takes no part. */
     ABSENT,
-    /** Its node is down or out of reach. */
+    /** The node is down or unreachable. */
     OFFLINE
   }
 
   /**
-   * One replica. The numbers are the last that it has reported, or 0.
+   * One replica, with the numbers that it has last reported, or 0.
    *
-   * @param index of its last entry
-   * @param lag how many entries it is behind the newest copy
+   * @param index the index of the replica's last entry
+   * @param lag how many entries the replica is behind the newest copy
    */
   public record Replica(
       String node, Standing standing, long term, long index, long revision, long lag, long bytes) {
-    /** Whether its numbers are known. */
+    /** Whether the replica has reported its numbers. */
     public boolean hasReported() {
       return revision > 0;
     }
   }
 
-  /** Asks this node's replica, which needs no quorum for that. */
+  /** Asks this node's replica, which answers even without quorum. */
   public static StoreStatus of(ClusterClient client, NodeConfiguration node) throws AdminException {
     return read(
         client.storeStatus(),
@@ -93,7 +93,7 @@ public record StoreStatus(
   /**
    * Reads the answer of a replica.
    *
-   * @param configuredBytes the limit of a store that has not got one yet
+   * @param configuredBytes the size limit to use if the store reports none yet
    */
   public static StoreStatus read(Element store, List<String> listed, long configuredBytes) {
     Map<String, Replica> replicas = new TreeMap<>();

@@ -9,17 +9,17 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * The users of the store. It names keys, so access control lists hide it.
+ * The applications and leases that use the store. Access lists hide this, as it names keys.
  *
- * @param applications the 64 largest
- * @param leases the 64 shortest that hold keys, one for each time and folder
+ * @param applications the 64 largest applications
+ * @param leases the 64 shortest leases that hold keys, one per duration and folder
  */
 public record StoreUsage(ImmutableList<Application> applications, ImmutableList<Held> leases) {
   /**
    * The keys with a prefix.
    *
    * @param prefix empty for the keys without a folder
-   * @param maxBytes its own room, or 0 if it shares the rest
+   * @param maxBytes the application's own quota, or 0 if it shares the remaining space
    */
   public record Application(String prefix, long bytes, long maxBytes, long historyBytes) {}
 

@@ -1,4 +1,4 @@
-/** The condition of the store for applications, and the consent to an old copy. */
+/** The status of the store for applications, and an administrator's consent to an old copy. */
 @NullMarked
 package io.systole.admin.store;
 

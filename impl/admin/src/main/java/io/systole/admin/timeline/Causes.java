@@ -25,13 +25,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the event that explains each event. A decision names its operations, the duties that it
- * continues, and the changes in its input. These are often recorded on different nodes, so only the
- * merged journal has both ends.
+ * Finds the event that caused each event. A decision names its operations, the duties that it
+ * continues, and the changes in its input. Cause and effect are often recorded on different nodes,
+ * so only the merged journal has both.
  */
 final class Causes {
 
-  /** The DC and the failure's node see a clean-up at the same time, so either may be first. */
+  /** Clean-ups are dated earlier by this, as the DC may record its reaction to one first. */
   private static final Duration CLEANUP_LEAD = Duration.ofMillis(250);
 
   /** The lists of {@link ClusterEvent.News}. */
@@ -45,7 +45,7 @@ final class Causes {
 
   private final Map<String, String> causes = new HashMap<>();
 
-  /** The last failure or loss of each service that is not repaired, or its clean-up. */
+  /** By service, the last failure or loss that is not repaired, or the clean-up of it. */
   private final Map<String, JournalEntry> ofService = new HashMap<>();
 
   /** The last step towards the fencing of each node. */
@@ -60,7 +60,7 @@ final class Causes {
   /** The decision for each step of a primitive that has not ended. */
   private final Table<String, Step, JournalEntry> steps = HashBasedTable.create();
 
-  /** By primitive: the decision of its last step, and its last decision that names no steps. */
+  /** The decision of each primitive's last step. The next map has decisions without steps. */
   private final Map<String, JournalEntry> followed = new HashMap<>();
 
   private final Map<String, JournalEntry> withoutBasis = new HashMap<>();
@@ -68,7 +68,7 @@ final class Causes {
 
   private Causes() {}
 
-  /** The id of the cause for the id of each event that has one. */
+  /** Maps the id of each event that has a cause to the id of that cause. */
   static Map<String, String> of(List<JournalEntry> ordered) {
     Causes all = new Causes();
     ordered.stream().sorted(Comparator.comparing(Causes::time)).forEachOrdered(all::add);
@@ -169,7 +169,7 @@ final class Causes {
     }
   }
 
-  /** The duties in the ledger carry the cause of a recovery from there on. */
+  /** Whether a task ends a failure's role as a cause. The ledger's duties then carry it on. */
   private static boolean isRepaired(JournalEntry trouble, Task task) {
     List<Interruption> lost =
         switch (trouble.event()) {
@@ -196,7 +196,7 @@ final class Causes {
     Optional<JournalEntry> decision =
         Optional.ofNullable(steps.remove(id, new Step(operation.operation(), operation.node())));
     followed.compute(id, (_, _) -> decision.orElse(null));
-    // Older versions do not record a decision again that their last plan had too.
+    // Older versions do not record a decision that was already in their previous plan.
     return decision.or(() ->
         newest(
             Stream.concat(
@@ -209,7 +209,7 @@ final class Causes {
     Map<String, JournalEntry> earlier = new HashMap<>();
     for (JournalEntry entry : plan) {
       own(entry).ifPresent(one -> troubles.merge(family(entry), one, Causes::newer));
-      // A family gains and loses members with the resources on its remote nodes.
+      // Look up by service too: a family changes with the resources on its remote nodes.
       names(entry)
           .flatMap(name -> Stream.ofNullable(planned.get(name)))
           .forEach(one -> earlier.merge(family(entry), one, Causes::newer));
@@ -247,7 +247,7 @@ final class Causes {
     }
   }
 
-  /** The trouble of the decision's subject. That of a node is its loss, or a failure on it. */
+  /** The failure or loss of the decision's service; for a node, its loss or a failure on it. */
   private Optional<JournalEntry> own(JournalEntry entry) {
     Decided decided = (Decided) entry.event();
     if (!decided.service().isEmpty()) {

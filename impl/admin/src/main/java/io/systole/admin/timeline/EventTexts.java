@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Describes events for people. Scripts match the forms that the logs have too. */
+/** Describes events in readable text. Scripts match the forms that also appear in the logs. */
 public final class EventTexts {
 
   /** The form of times in logs and timelines. */

@@ -71,7 +71,7 @@ final class NodeJournals {
         .build();
   }
 
-  /** The daemons hide the secrets that they know. These are for text that repeats another one. */
+  /** The daemons hide the secrets that they know. This learns others that a text may repeat. */
   private void learnSecrets() throws AdminException {
     Path folder = Secrets.of(session.configuration()).folder();
     if (Files.isReadable(folder)) {
@@ -86,7 +86,7 @@ final class NodeJournals {
     }
   }
 
-  /** Each further page ends where the last one began, since entries may share a millisecond. */
+  /** Fetches older pages. Pages overlap, because entries may share a millisecond. */
   private void pages(String node, Element first) throws AdminException {
     Element page = first;
     long until = selection.span().to().toEpochMilli();
@@ -152,7 +152,7 @@ final class NodeJournals {
     gaps.add(new Timeline.Gap(node, "its older events are left out, since they exceed --max-size"));
   }
 
-  /** Adds the newest entries that fit. Returns the room that is left; negative if any did not. */
+  /** Adds the newest entries that fit. Returns the remaining space; negative on overflow. */
   private long add(Element journal, long room) {
     long left = room;
     List<JournalEntry> fitting = new ArrayList<>();

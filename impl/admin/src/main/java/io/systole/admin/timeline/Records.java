@@ -38,13 +38,13 @@ final class Records {
     return merged;
   }
 
-  /** The same entry under another id, if its own is among these. Adds its id to them. */
+  /** The entry, with a new id if its id is already in {@code ids}. Adds the id to that set. */
   static JournalEntry unique(JournalEntry one, Set<String> ids) {
     String id = ids.add(one.id()) ? one.id() : one.id() + "-" + one.time().toEpochMilli();
     return new JournalEntry(id, one.time(), one.node(), one.role(), one.event());
   }
 
-  /** An older version gives its results no id that a copy could share. */
+  /** The operations that an older version recorded without an id, so copies cannot match. */
   private static Set<List<String>> unnamedOperations(List<JournalEntry> entries) {
     Set<String> newer =
         entries.stream()
@@ -66,14 +66,14 @@ final class Records {
     return List.of(ended.resource(), ended.node(), ended.operation());
   }
 
-  /** The nodes may differ on the epoch of a loss. */
+  /** The key of equal records. A loss is keyed by view, since nodes may differ on its epoch. */
   private static String key(JournalEntry entry) {
     return entry.event() instanceof ClusterEvent.NodeLeft left
         ? left.view() + " " + left.node()
         : entry.id();
   }
 
-  /** Some events are recorded a moment after they have happened. */
+  /** The entry with the time of the event itself, which may precede the time of recording. */
   private static JournalEntry dated(JournalEntry one) {
     Instant time =
         switch (one.event()) {
@@ -85,7 +85,7 @@ final class Records {
     return at(time, one);
   }
 
-  /** Views begin anew when all nodes have stopped. So a node's second record is of another view. */
+  /** Merges records. View ids repeat after a full stop, so a node's second record is new. */
   private static List<JournalEntry> occurrences(List<JournalEntry> records) {
     List<JournalEntry> found = new ArrayList<>();
     Set<String> recorders = new HashSet<>();
@@ -105,7 +105,7 @@ final class Records {
     return found;
   }
 
-  /** The record that knows more, or else the earlier one. */
+  /** The record with more information, or else the earlier record. */
   private static JournalEntry better(JournalEntry earlier, JournalEntry later) {
     if (knowledge(later) <= knowledge(earlier)) {
       return earlier;

@@ -12,21 +12,21 @@ import java.util.stream.Collectors;
 /**
  * The nodes and the time of a timeline or a report.
  *
- * @param nodes empty for all
+ * @param nodes the nodes to ask; empty for all
  * @param hidden patterns for the names of further values to hide
- * @param ssh whether ssh may reach a node that does not answer otherwise
+ * @param ssh whether to use ssh for a node that does not answer otherwise
  */
 public record Selection(
     TimeSpan span, List<String> nodes, List<String> hidden, long maxBytes, boolean ssh) {
 
-  /** Leaves room for the escapes of XML below the limit of a document. */
+  /** The most bytes per node. Even with XML escapes, they fit the size limit of a document. */
   private static final long MAX_PER_NODE = 20_000_000;
 
   public List<String> names(Session session) throws AdminException {
     return nodes.isEmpty() ? session.members() : nodes;
   }
 
-  /** The size that one node's part may have. */
+  /** The most bytes that one node's part may have. */
   public long share(Session session) throws AdminException {
     return Math.min(MAX_PER_NODE, maxBytes / Math.max(1, names(session).size()));
   }

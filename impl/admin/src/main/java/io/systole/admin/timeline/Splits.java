@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A node that is cut off records the others as lost, although their services go on. */
+/** Finds the node losses that only a cut-off node recorded, while the services went on. */
 final class Splits {
 
   /** The two sides of a split notice it within this time of each other. */
@@ -15,7 +15,7 @@ final class Splits {
 
   private Splits() {}
 
-  /** The ids of the losses whose recording node was itself lost to the nodes with quorum. */
+  /** The ids of losses that were recorded by a node which the nodes with quorum had lost. */
   static Set<String> seenFromMinority(List<JournalEntry> entries) {
     List<JournalEntry> withQuorum = losses(entries, true);
     return losses(entries, false).stream()

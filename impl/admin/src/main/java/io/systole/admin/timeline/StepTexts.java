@@ -24,7 +24,7 @@ public final class StepTexts {
               + "\\)(.*)",
           Pattern.DOTALL);
 
-  /** The number of an instance may mean another node in the next plan. */
+  /** An instance's number, which is removed because it may change in the next plan. */
   private static final Pattern NUMBER = Pattern.compile("(?<=[\\w.-]):\\d+(?=[ ,;']|$)");
 
   private StepTexts() {}

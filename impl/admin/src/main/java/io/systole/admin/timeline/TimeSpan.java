@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** The time that a report is about. */
 public record TimeSpan(Instant from, Instant to) {
 
-  /** The part of a second, as the timeline prints it. */
+  /** The fraction of a second, as the timeline prints it. */
   private static final Pattern FRACTION = Pattern.compile("(?<=:\\d\\d:\\d\\d)[.,](\\d+)");
 
   /** Reads both ends; see {@link #time}. */
@@ -28,7 +28,7 @@ public record TimeSpan(Instant from, Instant to) {
     return span;
   }
 
-  /** A time without an offset is local, as people read it from their clock. */
+  /** Parses a time, or a duration ago. A time without an offset is local time. */
   public static Instant time(String text, ZonedDateTime now) throws AdminException {
     Optional<Duration> ago =
         Values.strictDuration(text.replaceFirst("(?i) ago$", ""))
@@ -56,7 +56,7 @@ public record TimeSpan(Instant from, Instant to) {
         : read.atZone(ZoneOffset.UTC).withZoneSameLocal(now.getZone()).toInstant();
   }
 
-  /** The options that name it, in whole seconds. */
+  /** The command line options for this span, in whole seconds. */
   String arguments() {
     return "--from "
         + from.truncatedTo(ChronoUnit.SECONDS)

@@ -27,12 +27,12 @@ public record Timeline(ImmutableList<Event> events, ImmutableList<Gap> gaps) {
   }
 
   /**
-   * One event, also if several nodes have recorded it.
+   * One event, even if several nodes have recorded it.
    *
-   * @param time by the clock of {@code node}
-   * @param cause the id of the event that explains it
-   * @param fromMinority whether it is a loss that only a node which was cut off has seen
-   * @param text one sentence for people
+   * @param time the time by the clock of {@code node}
+   * @param cause the id of the event that caused this event
+   * @param fromMinority whether the event is a loss that only a cut-off node has seen
+   * @param text one readable sentence
    */
   public record Event(
       String id,
@@ -48,7 +48,7 @@ public record Timeline(ImmutableList<Event> events, ImmutableList<Gap> gaps) {
   /** A node whose events are missing, wholly or in part. */
   public record Gap(String node, String reason) {}
 
-  /** Reads the journals of the nodes. It is for users whom no access control list restricts. */
+  /** Reads the journals of the nodes. Users whom access lists restrict are refused. */
   public static Timeline read(Session session, Selection selection) throws AdminException {
     return NodeJournals.read(session, selection);
   }
@@ -80,7 +80,7 @@ public record Timeline(ImmutableList<Event> events, ImmutableList<Gap> gaps) {
         gaps);
   }
 
-  /** The text for people: a line per event in the form of the logs, and indented details. */
+  /** The timeline as text: a line per event in the form of the logs, and indented details. */
   public ImmutableList<String> lines() {
     Map<String, Event> byId = new HashMap<>();
     events.forEach(event -> byId.put(event.id(), event));
@@ -89,7 +89,7 @@ public record Timeline(ImmutableList<Event> events, ImmutableList<Gap> gaps) {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The form in which another node reads these events. */
+  /** The events as XML for another node. */
   public Element journal() {
     return Element.of("journal", "more", Boolean.toString(!gaps.isEmpty()))
         .withChildren(

@@ -16,16 +16,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Finds the times in which no node ran, and whose last node had not stopped in order. */
+/** Finds the periods in which no node ran, after the last node had not shut down cleanly. */
 final class TotalLosses {
 
   private TotalLosses() {}
 
   /**
-   * The time in which a node is known to have taken part.
+   * A period in which a node is known to have taken part.
    *
-   * @param start empty if it is before the journal
-   * @param afterLoss the node's next start, if that found this run unfinished
+   * @param start the node's start; empty if that precedes the journal
+   * @param afterLoss the node's next start, if that start found this run unfinished
    */
   private record Run(Optional<JournalEntry> start, Instant end, Optional<NodeStarted> afterLoss) {
 
@@ -35,10 +35,10 @@ final class TotalLosses {
   }
 
   /**
-   * An event for each, at the start that ends it.
+   * One event per loss of all nodes, dated at the first start after the loss.
    *
-   * @param records those of all nodes
-   * @param events the same, with one entry per event
+   * @param records the entries of all nodes' journals
+   * @param events the merged records, with one entry per event
    */
   static List<JournalEntry> among(List<JournalEntry> records, List<JournalEntry> events) {
     Set<String> read = records.stream().map(JournalEntry::node).collect(Collectors.toSet());
@@ -51,7 +51,7 @@ final class TotalLosses {
         Instant lastSign = last.get().end();
         last.get()
             .afterLoss()
-            // A node whose journal is missing has gone on meanwhile.
+            // A surviving node whose journal was not read has kept the cluster running.
             .filter(start -> read.containsAll(start.survivors()))
             .map(start -> loss(lastSign, start, run.start().orElseThrow()))
             .ifPresent(loss -> losses.add(Records.unique(loss, ids)));
@@ -73,7 +73,7 @@ final class TotalLosses {
         new ClusterEvent.AllNodesLost(lastSign, ofLost.needed()));
   }
 
-  /** In the order of their beginnings. */
+  /** The runs of all nodes, sorted by their beginning. */
   private static List<Run> runs(List<JournalEntry> records, List<JournalEntry> events) {
     List<JournalEntry> signs = new ArrayList<>();
     events.stream().filter(one -> one.event() instanceof NodeStarted).forEach(signs::add);
@@ -89,7 +89,7 @@ final class TotalLosses {
         open.put(one.node(), new Run(Optional.of(one), one.time(), Optional.empty()));
         stopping.remove(one.node());
       } else {
-        // The others see a node leave, so one that they outlast has not stopped last.
+        // A run ends when its shutdown begins, so it does not outlast the nodes that saw it leave.
         Instant end = stopping.getOrDefault(one.node(), one.time());
         open.put(one.node(), new Run(run.flatMap(Run::start), end, Optional.empty()));
         if (one.event() instanceof ClusterEvent.NodeStopping) {
@@ -113,7 +113,7 @@ final class TotalLosses {
         .or(() -> run);
   }
 
-  /** The other daemons may record events before the controller has started. */
+  /** Only the controller's events count: other daemons may record events before it starts. */
   private static boolean isSignOfLife(JournalEntry entry) {
     return entry.role().equals("controller")
         && !(entry.event() instanceof NodeStarted)

@@ -43,7 +43,7 @@ final class Activations {
     return byPlace.containsKey(new Place(primitive.nameOnNodes(), node.name()));
   }
 
-  /** The configured ids of the other primitives whose activation or promotion comes first. */
+  /** The configured ids of the primitives that the plan activates or promotes before this one. */
   List<String> before(Resource primitive, Node node) {
     Synapse own = byPlace.get(new Place(primitive.nameOnNodes(), node.name()));
     if (own == null) {
@@ -66,7 +66,7 @@ final class Activations {
         .toList();
   }
 
-  /** A fence device provides nothing that an agent could miss. */
+  /** The primitive of an action, except a fence device, on which no agent's check depends. */
   private static Optional<String> service(Element action) {
     return action
         .child("primitive")

@@ -13,7 +13,7 @@ public enum AgentCheck {
     return forced ? WARNS : REFUSES;
   }
 
-  /** The check of two actions in one change. If one is forced, the change is. */
+  /** The check for two actions in one change. If either is forced, the whole change is. */
   public AgentCheck and(AgentCheck other) {
     return this == NONE || other == WARNS ? other : this;
   }

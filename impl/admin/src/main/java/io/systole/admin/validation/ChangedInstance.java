@@ -28,10 +28,10 @@ import java.util.stream.Stream;
 /**
  * A primitive, or an instance of one, to which a change gives another agent or other parameters.
  *
- * @param node where it will run; for one that stays stopped, where it could run
- * @param present its values before the change; empty if it is new
- * @param restarts whether it runs without a failure, and the plan restarts or reloads it
- * @param awaited the other resources that the plan starts, promotes or reloads before this one
+ * @param node the node on which the resource will run, or could run if it stays stopped
+ * @param present the values before the change; empty for a new resource
+ * @param restarts whether the resource runs without a failure, and the plan restarts or reloads it
+ * @param awaited the other resources that the plan starts, promotes or reloads first
  */
 record ChangedInstance(
     Resource resource,
@@ -51,7 +51,7 @@ record ChangedInstance(
     }
   }
 
-  /** Those of a change from one whole CIB to another. */
+  /** The instances whose agent or parameters differ between two whole CIBs. */
   static List<ChangedInstance> between(Element before, Element after, long now) {
     ClusterState old = ClusterState.read(EffectiveCib.of(before), now, Origin.LIVE);
     Map<String, Resource> known = new HashMap<>();
@@ -80,8 +80,8 @@ record ChangedInstance(
   }
 
   /**
-   * Whether a rejection can refuse the change. The agent sees the node as it is now, so all that
-   * the start needs has to be there already.
+   * Whether a rejection can refuse the change. The agent checks the node as it is now, so the start
+   * must not depend on anything that the plan starts first.
    */
   boolean isDecisive() {
     return restarts && awaited.isEmpty();
@@ -137,7 +137,7 @@ record ChangedInstance(
         && nodes.stream().allMatch(node -> node.online() && !node.unclean());
   }
 
-  /** Of a clone that runs nowhere, the first instance stands for all. */
+  /** The node for the check. Of a clone that runs nowhere, only the first instance has one. */
   private static Optional<Node> place(Plan plan, Resource primitive) {
     Node assigned = plan.assignment().node(primitive);
     if (assigned != null) {
@@ -155,7 +155,7 @@ record ChangedInstance(
     return standsForAll ? likeliestNode(plan, primitive) : Optional.empty();
   }
 
-  /** Where it runs now, or the rest of its group, or else the node that it prefers. */
+  /** The node of the primitive or of its group, or else the node that the primitive prefers. */
   private static Optional<Node> likeliestNode(Plan plan, Resource primitive) {
     Scores scores = plan.preferences().scores(primitive);
     Stream<Node> used =

@@ -25,7 +25,8 @@ public record Objections(ImmutableList<String> refusals, ImmutableList<String> w
 
   /**
    * With these exit codes an agent states that a start has to fail. Source: OCF Resource Agent API
-   * 1.1. Any other status may be a habit of the agent, and counts only if the present values pass.
+   * 1.1. Some agents always return another error, so such an error counts only if the present
+   * values pass.
    */
   private static final ImmutableSet<Integer> DEFINITE =
       ImmutableSet.of(
@@ -37,7 +38,7 @@ public record Objections(ImmutableList<String> refusals, ImmutableList<String> w
   /**
    * Asks the agents about a {@code <change>}. No agent runs unless the user may make it.
    *
-   * @param now in seconds since 1970
+   * @param now the time in seconds since 1970
    */
   public static Objections to(
       Element change, CibView before, long now, CibQuestions.Controller controller)

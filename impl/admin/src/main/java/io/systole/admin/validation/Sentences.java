@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Puts results into words, without hidden names and values. Equal ones share a sentence. */
+/** Words the results of agents' checks without hidden names and values, and merges equal ones. */
 final class Sentences {
 
   private final Visibility visibility;
@@ -104,7 +104,7 @@ final class Sentences {
         : names.getFirst() + " and " + (names.size() - 1) + " others";
   }
 
-  /** An agent may quote any of its parameters, in any form, and the name of its node. */
+  /** Whether the user may read all that the agent may quote: its parameters and its node. */
   private boolean showsValues(ChangedInstance one) {
     if (visibility.showsCluster()) {
       return true;

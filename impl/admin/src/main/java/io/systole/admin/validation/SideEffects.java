@@ -8,14 +8,14 @@ import io.systole.kernel.AgentName;
  * Keeps an agent's {@code validate-all} from changing the files of a running service. An agent's
  * changes of the cluster need no entry here, because the commands drop them.
  *
- * @param replaced the parameters with which the agent leaves out the harmful part
- * @param unchecked the parameters that only this part checks
+ * @param replaced the parameter values that make the agent skip its harmful part
+ * @param unchecked the parameters that only the skipped part checks
  */
 record SideEffects(ImmutableMap<String, String> replaced, ImmutableList<String> unchecked) {
 
   private static final SideEffects NONE = new SideEffects(ImmutableMap.of(), ImmutableList.of());
 
-  /** With replication it edits the file {@code config}, and gives {@code tmpdir} away. */
+  /** With replication, pgsql edits the file {@code config}, and chowns {@code tmpdir}. */
   private static final SideEffects PGSQL =
       new SideEffects(
           ImmutableMap.of("rep_mode", "none"),

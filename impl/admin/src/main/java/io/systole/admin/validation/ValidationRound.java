@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs calls on their nodes, all in one request. */
+/** Runs the agents' validation calls on their nodes, all in one request. */
 final class ValidationRound {
 
   private final Map<ValidationCall, ValidationResult> results = new HashMap<>();
@@ -37,7 +37,7 @@ final class ValidationRound {
     }
   }
 
-  /** Empty if the call was one too many. */
+  /** The result of a call; empty if the call exceeded the limit and did not run. */
   Optional<ValidationResult> result(ValidationCall call) {
     return Optional.ofNullable(results.get(call));
   }
@@ -61,7 +61,7 @@ final class ValidationRound {
     }
   }
 
-  /** A controller of version 0.2.0 names the question that it does not know. */
+  /** Why a check has no result. A controller of version 0.2.0 does not know the question. */
   private static String reason(Element answer) {
     String reason = answer.attribute("reason", "its answer is not understood");
     return reason.equals("it does not know <" + ValidationCall.QUESTION + ">")

@@ -102,7 +102,7 @@ public final class OrderingLoops {
     }
   }
 
-  /** Removes the points that wait for no loop, so that a sound configuration needs no search. */
+  /** Removes the points that wait for no loop, so a configuration without loops needs no search. */
   private void prune() {
     Deque<Point> open = new ArrayDeque<>(waits.nodes());
     while (!open.isEmpty()) {

@@ -20,13 +20,13 @@ import java.util.stream.Stream;
 /**
  * The result of verifying one file.
  *
- * @param file as it was named, or {@code -} for standard input
- * @param schema that the document asks for; empty if it is none that could be read
- * @param findings in the order of the document, and then the hints
+ * @param file the file name as given, or {@code -} for standard input
+ * @param schema the schema that the document names; empty if the document could not be read
+ * @param findings the findings in document order, followed by the hints
  */
 public record Verdict(String file, String schema, ImmutableList<Finding> findings) {
 
-  /** Judges a file; what can't be read or parsed is an error like any other. */
+  /** Verifies a file. A failure to read or parse the file is reported as a finding. */
   public static Verdict of(String file, boolean schemaOnly) {
     try (InputStream in = InputFiles.open(file)) {
       Element document = Xml.parse(in, XmlLimits.FILE);
@@ -40,7 +40,7 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
     }
   }
 
-  /** Judges a document. */
+  /** Verifies a parsed document. */
   public static Verdict of(String file, Element document, boolean schemaOnly) {
     String schema = document.attribute("validate-with", "");
     ImmutableList<Finding> byGrammar = CibSchemas.shared().judge(document);
@@ -68,7 +68,7 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
                 findings, loops, ConfigurationLinter.hints(document, ZoneId.systemDefault()))));
   }
 
-  /** An old configuration is judged as it is planned, with the lines of the document itself. */
+  /** Checks an old configuration after its upgrade, but reports the original line numbers. */
   private static List<Finding> lint(Element document) {
     List<Finding> written = ConfigurationLinter.check(document);
     Element effective = EffectiveCib.of(document);

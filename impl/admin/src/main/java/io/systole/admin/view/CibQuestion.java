@@ -4,13 +4,13 @@ import io.systole.admin.AdminException;
 import io.systole.node.access.CibQuestions;
 
 /**
- * A question whose answer depends on the whole CIB. A caller who may read all of it computes the
- * answer. For any other caller the CIB manager does, and filters it.
+ * A question whose answer depends on the whole CIB. A caller who may read the whole CIB computes
+ * the answer. For any other caller, the CIB manager computes and filters it.
  *
  * <p>A question is a public record beside its result. The CIB manager answers only the questions
  * that {@code QuestionServer} lists.
  *
- * @param <R> a public record or enum
+ * @param <R> the type of the result, a public record or enum
  */
 public interface CibQuestion<R> {
 
@@ -18,7 +18,7 @@ public interface CibQuestion<R> {
 
   R answer(CibView view) throws AdminException;
 
-  /** The answer where the nodes can be asked. Most questions need only the CIB. */
+  /** Answers with access to the nodes through a controller. Most questions need only the CIB. */
   default R answer(CibView view, CibQuestions.Controller controller) throws AdminException {
     return answer(view);
   }
@@ -28,7 +28,7 @@ public interface CibQuestion<R> {
     return false;
   }
 
-  /** How much of the CIB the user may read. */
+  /** Asks how much of the CIB the user may read. */
   record Extent() implements CibQuestion<Visibility.Extent> {
     @Override
     public Class<Visibility.Extent> result() {

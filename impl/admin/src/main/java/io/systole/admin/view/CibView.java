@@ -23,12 +23,12 @@ public final class CibView {
     this.user = user;
   }
 
-  /** For a user who may read everything. */
+  /** The view of a user who may read everything. */
   public static CibView of(Element whole) {
     return new CibView(whole, whole, Optional.empty());
   }
 
-  /** Fails if the user may read nothing. */
+  /** The view of a user with access lists. Fails if the user may read nothing. */
   public static CibView of(Cib whole, CibUser user) throws AdminException {
     Cib seen =
         seen(whole, user)
@@ -40,7 +40,7 @@ public final class CibView {
     return new CibView(whole.root(), seen.root(), Optional.of(user));
   }
 
-  /** It is only for computations. */
+  /** The unfiltered CIB. Use it only for computations, and never show it to the user. */
   public Element whole() {
     return whole;
   }

@@ -9,9 +9,10 @@ import io.systole.xml.Element;
 import java.util.stream.Stream;
 
 /**
- * A user's part of the CIB, corrected so that it reads as the whole CIB does. It has the quorum,
- * the DC and maintenance mode. A hidden resource is no orphan in it, and a resource or node whose
- * state is hidden is left out, since Pacemaker's display has no word for that.
+ * A user's part of the CIB, adjusted so that its status display matches the whole CIB. The part has
+ * the true quorum, DC and maintenance mode, and hidden resources do not appear as orphans. A
+ * resource or node whose state is hidden is left out, since Pacemaker's display has no word for
+ * that.
  */
 public record DisplayedPart(Element cib) {
 
@@ -43,7 +44,7 @@ public record DisplayedPart(Element cib) {
     return new DisplayedPart(part);
   }
 
-  /** The CIB from which Pacemaker's display of the status is drawn. */
+  /** Asks for the CIB from which Pacemaker's display of the status is drawn. */
   public record Displayed() implements CibQuestion<DisplayedPart> {
     @Override
     public Class<DisplayedPart> result() {

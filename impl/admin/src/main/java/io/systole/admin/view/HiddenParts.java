@@ -38,7 +38,7 @@ import java.util.function.UnaryOperator;
  * Finds the parts of the CIB that an edit affects although its user cannot see them. The CIB
  * manager computes this, because it has the whole CIB.
  *
- * @param shared the ids of visible elements to which hidden ones refer
+ * @param shared the ids of visible elements to which hidden elements refer
  */
 public record HiddenParts(Set<String> shared) {
 
@@ -53,7 +53,7 @@ public record HiddenParts(Set<String> shared) {
             .collect(toImmutableSet()));
   }
 
-  /** Fails if a change reaches hidden users of an element, or if hidden values make it wrong. */
+  /** Fails if a change alters an element that hidden parts use, or clashes with hidden values. */
   public static void check(CibView before, CibView after) throws AdminException {
     References old = References.of(before.whole());
     References young = References.of(after.whole());
@@ -85,8 +85,8 @@ public record HiddenParts(Set<String> shared) {
   }
 
   /**
-   * Fails if a hidden member, or a hidden set of a member, has another value than its container is
-   * to get. Only {@code target-role} and {@code is-managed} are compared, which plans show anyway.
+   * Fails if a hidden member, or a hidden set of a member, overrules the container's new value.
+   * Only {@code target-role} and {@code is-managed} are compared, which plans reveal anyway.
    */
   public static void checkMembers(CibView view, String id, String name, String value)
       throws AdminException {
@@ -99,7 +99,7 @@ public record HiddenParts(Set<String> shared) {
             .filter(one -> CibFragments.isResource(one) && !one.id().equals(id))
             .toList();
     for (Element member : members) {
-      // An edit overrules the sets that a visible member takes from elsewhere.
+      // The edit overrules the sets that a visible member gets from a template or reference.
       boolean hidden = seen.find(member.id()) == null;
       UnaryOperator<Element> resolved = hidden ? whole::resolve : one -> one;
       if ((hidden ? whole.withTemplate(member) : member)
@@ -114,9 +114,7 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /**
-   * Fails if the author of a visible part is hidden. A whole configuration would remove that part.
-   */
+  /** Fails if the author of a visible part is hidden: applying a file would delete that part. */
   public static void checkAuthors(CibView view) throws AdminException {
     if (Authors.areHidden(view.whole(), view.visibility().seen())) {
       throw refusal(
@@ -167,7 +165,7 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /** An edit cannot hand a hidden value down to a resource that leaves its group or clone. */
+  /** Fails if a resource would lose a hidden value, as by leaving its group or clone. */
   private static void keepInherited(CibView before, CibView after) throws AdminException {
     References seen = References.of(before.visibility().seen());
     SetMultimap<String, String> hidden = names(before.whole(), id -> seen.find(id) == null);
@@ -182,7 +180,7 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /** By primitive, the settings that it or its containers have in pairs with such an id. */
+  /** By primitive, the names of own and inherited settings whose pair id matches {@code ids}. */
   private static SetMultimap<String, String> names(Element cib, Predicate<String> ids) {
     SetMultimap<String, String> found = LinkedHashMultimap.create();
     References references = References.of(cib);

@@ -6,7 +6,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** Carries a {@link CibQuestion} to the CIB manager, and its result or refusal back. */
+/** Encodes a {@link CibQuestion} for the CIB manager, and its result or refusal, as XML. */
 public final class QuestionCodec {
 
   private QuestionCodec() {}

@@ -29,9 +29,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Writes records as XML and reads them back. Only the declared types decide which classes are made.
- */
+/** Writes records as XML and reads them back. Only declared types are ever instantiated. */
 final class RecordXml {
   private static final String PART = "part";
   private static final String TEXT = "text";
@@ -80,7 +78,7 @@ final class RecordXml {
     return read(type, () -> type, xml);
   }
 
-  /** The same for an interface, whose implementation the caller chooses. */
+  /** Reads a value of an interface, whose implementation the caller chooses. */
   static <T> T read(Class<T> type, Supplier<Class<?>> implementation, Element xml)
       throws AdminException {
     try {

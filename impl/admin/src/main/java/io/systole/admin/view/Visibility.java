@@ -39,7 +39,7 @@ public final class Visibility {
   private final Element seen;
   private final Extent extent;
 
-  /** Of resources, nodes, constraints, rules and tickets. */
+  /** The hidden names of resources, nodes, constraints, rules and tickets. */
   private final Set<String> hiddenNames = new HashSet<>();
 
   /** The resources and nodes whose part of the status is hidden. */
@@ -124,10 +124,7 @@ public final class Visibility {
     return shows(name) ? name : HIDDEN;
   }
 
-  /**
-   * A text of the scheduler without hidden names, and without scores if a hidden part may have set
-   * them.
-   */
+  /** Masks hidden names in a scheduler's text, and scores too if a hidden part may set them. */
   public String text(String text) {
     return showsCluster()
         ? text

@@ -20,7 +20,7 @@ import java.util.Optional;
 /** Removes hidden names and values from the reasons of a plan. */
 public record ReasonFilter(Visibility visibility) {
 
-  /** As {@link Reasons#of}. A hidden name gets the answer of one that does not exist. */
+  /** Like {@link Reasons#of}. A hidden name is refused like a name that does not exist. */
   public Reasons reasons(Plan explained, Progress progress, String name, Optional<String> node)
       throws AdminException {
     if (visibility.showsAll()) {

@@ -38,12 +38,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param resource empty if the question is about a node
  * @param node the node that the question names
- * @param answer one sentence each, the most important first
- * @param problems those of the resource's service, or of the node
- * @param progress the running and waiting operations of the resource, or those on the node
+ * @param answer the sentences of the answer, the most important first
+ * @param problems the problems of the resource's service, or of the node
+ * @param progress the running and waiting operations of the resource, or on the node
  * @param steps the planned steps that follow the running operations
  * @param scores one table for each primitive of the resource
- * @param elements the elements of the configuration that decided
+ * @param elements the elements of the configuration that decided the outcome
  */
 @RecordBuilder
 public record Reasons(
@@ -62,7 +62,7 @@ public record Reasons(
   /**
    * Answers from a plan that {@link Forecast#explained} has made.
    *
-   * @param name of a resource, or else of a node
+   * @param name the name of a resource, or else of a node
    * @param onNode the node on which the resource is expected
    */
   public static Reasons of(Plan plan, Progress all, String name, Optional<String> onNode)
@@ -80,7 +80,7 @@ public record Reasons(
     return reasons.with(StatusReport.ofProblems(session));
   }
 
-  /** The same answer with the problems of its subject. */
+  /** This answer with the report's problems that concern the resource's service or the node. */
   public Reasons with(StatusReport report) {
     String id = resource.map(Running::configuredId).or(() -> node).orElse("");
     String subject =
@@ -116,7 +116,7 @@ public record Reasons(
     }
   }
 
-  /** The instances of an anonymous clone change their numbers, so their nodes name them. */
+  /** Names the instances of anonymous clones by their nodes, since their numbers change. */
   private static String withoutNumbers(String line, Plan plan) {
     return INSTANCE
         .matcher(line)
@@ -143,7 +143,7 @@ public record Reasons(
   /** The sources of an answer, and the primitives that it may describe. */
   public record Basis(Plan plan, Progress progress, Predicate<Resource> described) {}
 
-  /** Answers for some primitives only. */
+  /** Answers from a basis, and describes only the primitives that the basis allows. */
   public static Reasons of(Basis basis, String name, Optional<String> onNode)
       throws AdminException {
     Plan plan = basis.plan();

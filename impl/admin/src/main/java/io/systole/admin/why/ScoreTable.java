@@ -7,9 +7,9 @@ import io.systole.scheduler.why.Explanation;
 import java.util.Optional;
 
 /**
- * How the nodes score for one primitive, the best first.
+ * The scores of the nodes for one primitive, the best first.
  *
- * @param name for people; an anonymous instance is named by its node
+ * @param name the displayed name; an anonymous instance is named by its node
  */
 public record ScoreTable(String resource, String name, ImmutableList<NodeScore> nodes) {
 
@@ -17,8 +17,8 @@ public record ScoreTable(String resource, String name, ImmutableList<NodeScore> 
    * The score of one node. 1000000 stands for INFINITY.
    *
    * @param allowed whether the node was a candidate at all
-   * @param obstacle why nothing can run there, such as "is in standby"
-   * @param parts in the order in which they were added
+   * @param obstacle why nothing can run on the node, such as "is in standby"
+   * @param parts the contributions to the score, in the sequence in which they were added
    */
   public record NodeScore(
       String node,
@@ -29,9 +29,9 @@ public record ScoreTable(String resource, String name, ImmutableList<NodeScore> 
       ImmutableList<Part> parts) {}
 
   /**
-   * One addition to a score.
+   * One contribution to a score.
    *
-   * @param element the id of the element of the configuration that causes it
+   * @param element the id of the configuration element that causes the contribution
    */
   public record Part(int score, Optional<String> element, String reason) {}
 
