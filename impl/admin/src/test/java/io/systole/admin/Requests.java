@@ -4,9 +4,9 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import io.systole.admin.actions.EditAfterStop;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.actions.Restart;
-import io.systole.admin.actions.StopFirst;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.change.Action;
 import io.systole.admin.cib.Pairs;
@@ -94,12 +94,12 @@ public final class Requests {
     return new Restart(id, Optional.empty(), SimulatedCluster.LIMIT, _ -> {});
   }
 
-  public static StopFirst delete(String ids) {
-    return new StopFirst(new DeleteResources(words(ids)), false, SimulatedCluster.LIMIT);
+  public static EditAfterStop delete(String ids) {
+    return new EditAfterStop(new DeleteResources(words(ids)), false, SimulatedCluster.LIMIT);
   }
 
-  public static StopFirst rename(String from, String to) {
-    return new StopFirst(new RenameResource(from, to), false, SimulatedCluster.LIMIT);
+  public static EditAfterStop rename(String from, String to) {
+    return new EditAfterStop(new RenameResource(from, to), false, SimulatedCluster.LIMIT);
   }
 
   public static GroupResources group(String group, String ids) {

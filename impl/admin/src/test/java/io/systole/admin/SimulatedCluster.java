@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.ClusterWait;
 import io.systole.admin.access.Session;
-import io.systole.admin.access.Wait;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.catalog.QuestionServer;
 import io.systole.admin.change.Action;
@@ -214,7 +214,7 @@ public class SimulatedCluster extends Session {
   }
 
   @Override
-  public Element await(Wait wait) throws AdminException {
+  public Element await(ClusterWait wait) throws AdminException {
     return switch (wait) {
       case WaitForIdle.Idle idle -> idle(idle.condition(), idle.limit());
       case WaitForIdle.Settled settled -> settled(settled.primitives(), settled.limit());

@@ -13,17 +13,17 @@ import io.systole.console.access.Tokens;
 import io.systole.console.api.Api;
 import io.systole.console.api.MetricsRoute;
 import io.systole.console.http.HttpListener;
-import io.systole.console.http.Incoming;
+import io.systole.console.http.IncomingRequest;
 import io.systole.console.http.Limits;
 import io.systole.console.http.Refusal;
 import io.systole.console.http.Response;
 import io.systole.console.pages.Pages;
 import io.systole.console.web.Cluster;
 import io.systole.console.web.CollectedEdits;
+import io.systole.console.web.ConsoleContext;
 import io.systole.console.web.Dispatcher;
 import io.systole.console.web.LoginRoutes;
 import io.systole.console.web.Route;
-import io.systole.console.web.Site;
 import io.systole.console.web.StaticFiles;
 import io.systole.ipc.AccessPolicy;
 import io.systole.ipc.IpcServer;
@@ -43,14 +43,14 @@ public final class Console implements AutoCloseable {
   private static final Duration QUIET = Duration.ofSeconds(10);
 
   private final HttpListener listener;
-  private final Site site;
+  private final ConsoleContext site;
   private final Optional<IpcServer> control;
   private final MetricsRoute metrics = new MetricsRoute();
   private final ImmutableList<Route> routes;
   private final AtomicBoolean used = new AtomicBoolean(true);
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  private Console(HttpListener listener, Site site, Optional<IpcServer> control) {
+  private Console(HttpListener listener, ConsoleContext site, Optional<IpcServer> control) {
     this.listener = listener;
     this.site = site;
     this.control = control;
@@ -161,8 +161,8 @@ public final class Console implements AutoCloseable {
     }
   }
 
-  private static Site site(Port port, Cluster cluster, Logins logins, Ticker ticker) {
-    return new Site(
+  private static ConsoleContext site(Port port, Cluster cluster, Logins logins, Ticker ticker) {
+    return new ConsoleContext(
         port.address(),
         cluster,
         logins,
@@ -171,7 +171,7 @@ public final class Console implements AutoCloseable {
         ticker);
   }
 
-  private static Response failure(Incoming incoming, AdminException failure) {
+  private static Response failure(IncomingRequest incoming, AdminException failure) {
     int status = Refusal.status(failure);
     if (incoming.path().startsWith("/api/") || incoming.path().equals(MetricsRoute.PATH)) {
       return Api.failure(status, failure);

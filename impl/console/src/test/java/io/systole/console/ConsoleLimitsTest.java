@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.console.http.Events;
 import io.systole.console.http.HttpListener;
-import io.systole.console.http.Incoming;
+import io.systole.console.http.IncomingRequest;
 import io.systole.console.http.Limits;
 import io.systole.console.http.Response;
 import io.systole.testing.WebClient;
@@ -28,7 +28,7 @@ class ConsoleLimitsTest {
 
   private static final InetAddress HERE = InetAddress.getLoopbackAddress();
 
-  private static HttpListener listen(Duration patience, Function<Incoming, Response> handler)
+  private static HttpListener listen(Duration patience, Function<IncomingRequest, Response> handler)
       throws IOException {
     HttpListener listener =
         new HttpListener(new InetSocketAddress(HERE, 0), Optional.empty(), patience);

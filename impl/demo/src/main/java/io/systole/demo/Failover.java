@@ -40,13 +40,13 @@ final class Failover {
   private final LocalCluster cluster;
   private final LocalLayout layout;
   private final Terminal terminal;
-  private final Chronicle chronicle;
+  private final EventPrinter chronicle;
 
   Failover(LocalCluster cluster, Terminal terminal) {
     this.cluster = cluster;
     this.layout = cluster.layout();
     this.terminal = terminal;
-    this.chronicle = new Chronicle(terminal);
+    this.chronicle = new EventPrinter(terminal);
   }
 
   /** Runs the demonstration. Returns whether it succeeded. */

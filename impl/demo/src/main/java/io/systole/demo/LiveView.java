@@ -22,7 +22,7 @@ final class LiveView {
   private final LocalCluster cluster;
   private final Terminal terminal;
   private final ImmutableList<String> hints;
-  private final Chronicle chronicle;
+  private final EventPrinter chronicle;
 
   /**
    * @param hints the lines to print below the status
@@ -31,7 +31,7 @@ final class LiveView {
     this.cluster = cluster;
     this.terminal = terminal;
     this.hints = hints;
-    this.chronicle = new Chronicle(terminal);
+    this.chronicle = new EventPrinter(terminal);
   }
 
   /** Shows the status until the thread is interrupted or the process ends. */

@@ -8,8 +8,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.edits.SetOptions;
+import io.systole.admin.failover.EngineFacts;
 import io.systole.admin.failover.Failover;
-import io.systole.admin.failover.Surroundings;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.problems.Problem;
 import io.systole.admin.problems.StatusReport;
@@ -282,10 +282,10 @@ final class ProblemLawsTest {
     }
 
     /** The engine of a node votes while the node has power. Two of three votes are a quorum. */
-    private Surroundings surroundings() {
+    private EngineFacts surroundings() {
       List<String> voters =
           layout.nodes().stream().filter(node -> cluster.run().node(node).isUp()).toList();
-      return new Surroundings(
+      return new EngineFacts(
           0, Optional.of(voters.size() > 2 ? ImmutableList.of() : ImmutableList.copyOf(voters)));
     }
 

@@ -37,8 +37,8 @@ final class Help {
     StringBuilder out = new StringBuilder();
     out.append("Systole runs services on a cluster of nodes and keeps them running.\n\n");
     out.append("usage: systole COMMAND [ARGUMENT...] [OPTION...]\n");
-    ListMultimap<Topic, Command> topics = Topic.sort(table.commands().values());
-    for (Topic topic : Topic.values()) {
+    ListMultimap<HelpTopic, Command> topics = HelpTopic.sort(table.commands().values());
+    for (HelpTopic topic : HelpTopic.values()) {
       out.append('\n').append(topic.title()).append(":\n");
       listing(topics.get(topic), out);
     }

@@ -81,7 +81,7 @@ public final class ManPages {
   private static String overview(CommandTable table) {
     StringBuilder out = head("systole", 1, "runs services on a cluster of nodes");
     out.append(".B systole\nCOMMAND [ARGUMENT...] [OPTION...]\n.SH COMMANDS\n");
-    Topic.sort(table.commands().values())
+    HelpTopic.sort(table.commands().values())
         .asMap()
         .forEach((topic, commands) -> {
           out.append(".SS ").append(text(topic.title())).append('\n');
@@ -117,7 +117,7 @@ public final class ManPages {
     out.append(".SH SEE ALSO\n");
     for (Command other :
         related.isEmpty()
-            ? Topic.sort(table.commands().values()).get(Topic.of(command))
+            ? HelpTopic.sort(table.commands().values()).get(HelpTopic.of(command))
             : related) {
       if (!other.equals(command)) {
         out.append(".BR ").append(text(pageName(other))).append(" (1),\n");

@@ -12,19 +12,19 @@ import io.systole.tools.command.OutputFormat;
 import io.systole.tools.command.ProcessExit;
 import io.systole.tools.command.Terminal;
 import io.systole.tools.command.ToolException;
-import io.systole.tools.pacemaker.AdminTool;
-import io.systole.tools.pacemaker.DaemonTool;
+import io.systole.tools.pacemaker.CrmadminTool;
 import io.systole.tools.pacemaker.ErrorTool;
 import io.systole.tools.pacemaker.NodeTool;
 import io.systole.tools.pacemaker.OptionAlias;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
 import io.systole.tools.pacemaker.PacemakerResults;
+import io.systole.tools.pacemaker.PacemakerdTool;
 import io.systole.tools.pacemaker.ShellWords;
+import io.systole.tools.pacemaker.attribute.AttrdUpdaterTool;
 import io.systole.tools.pacemaker.attribute.AttributeTool;
 import io.systole.tools.pacemaker.attribute.PromotionTool;
 import io.systole.tools.pacemaker.attribute.StandbyTool;
-import io.systole.tools.pacemaker.attribute.UpdaterTool;
 import io.systole.tools.pacemaker.cib.CibTool;
 import io.systole.tools.pacemaker.cib.DiffTool;
 import io.systole.tools.pacemaker.cib.ShadowTool;
@@ -78,10 +78,10 @@ public final class PacemakerCommands {
     return ImmutableList.of(
         new MonitorTool(),
         new ResourceTool(),
-        new AdminTool(),
+        new CrmadminTool(),
         new AttributeTool(),
         new CibTool(),
-        new DaemonTool(),
+        new PacemakerdTool(),
         new DateTool(),
         new DiffTool(),
         new DlmFencingTool(),
@@ -96,7 +96,7 @@ public final class PacemakerCommands {
         new ShadowTool(),
         new StandbyTool(),
         new TicketTool(),
-        new UpdaterTool(),
+        new AttrdUpdaterTool(),
         new VerifyTool());
   }
 
@@ -146,7 +146,7 @@ public final class PacemakerCommands {
 
   private void printVersion(CommandLine line, String request) {
     if (OutputFormat.isXml(line)) {
-      PacemakerResults.print(terminal, request, List.of(DaemonTool.version()), ExitCode.OK);
+      PacemakerResults.print(terminal, request, List.of(PacemakerdTool.version()), ExitCode.OK);
     } else {
       terminal.line(Version.pacemakerLine());
     }

@@ -92,9 +92,9 @@ final class SystoleTest {
 
   @Test
   void theHelpBeginsWithADozenDailyCommandsAndHasATaskForEachOther() {
-    var topics = Topic.sort(CommandTable.all().commands().values());
-    assertEquals(12, topics.get(Topic.DAILY).size());
-    assertEquals(List.of(), topics.get(Topic.OTHER));
+    var topics = HelpTopic.sort(CommandTable.all().commands().values());
+    assertEquals(12, topics.get(HelpTopic.DAILY).size());
+    assertEquals(List.of(), topics.get(HelpTopic.OTHER));
     assertEquals(ExitCode.OK, run("help"));
     assertTrue(out().contains("[OPTION...]\n\nDaily work:\n  status "), out());
     assertEquals(ExitCode.OK, run("help", "completion"));

@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.Claim.Role;
-import io.systole.cib.history.Sighting;
+import io.systole.cib.history.ObservedRole;
 import io.systole.cib.resources.Allowances;
 import io.systole.cib.resources.Allowances.Allowance;
 import io.systole.kernel.NodeName;
@@ -165,12 +165,13 @@ final class ClaimScenarios {
 
   private static LedgerEvent answer(String resource, int node, Optional<Role> role, int key) {
     return new LedgerEvent.ResourceSeen(
-        new Sighting(resource, node(node), role, true, ""), Optional.of(LedgerScenario.key(key)));
+        new ObservedRole(resource, node(node), role, true, ""),
+        Optional.of(LedgerScenario.key(key)));
   }
 
   private static LedgerEvent finds(String resource, int node, Role role) {
     return new LedgerEvent.ResourceSeen(
-        new Sighting(resource, node(node), Optional.of(role), true, ""), Optional.empty());
+        new ObservedRole(resource, node(node), Optional.of(role), true, ""), Optional.empty());
   }
 
   private static LedgerEvent confirms(int node) {

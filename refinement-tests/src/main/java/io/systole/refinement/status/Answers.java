@@ -9,7 +9,7 @@ import io.systole.cib.CibException;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
-import io.systole.cib.history.Sighting;
+import io.systole.cib.history.ObservedRole;
 import io.systole.conformance.binding.RecordValues;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
@@ -147,16 +147,16 @@ record Answers(StatusState status, SpecCib cib, SpecScope scope) {
   }
 
   private Tla sighting(SpecEvent.SightingAsked asked) {
-    Optional<Sighting> seen =
+    Optional<ObservedRole> seen =
         facts()
             .sightings()
             .seen(asked.node(), asked.resource(), Optional.empty())
             .map(event -> ((LedgerEvent.ResourceSeen) event).sighting());
     return fields(
         "role",
-        seen.flatMap(Sighting::role).map(Enum::name).orElse("NONE"),
+        seen.flatMap(ObservedRole::role).map(Enum::name).orElse("NONE"),
         "exact",
-        seen.filter(Sighting::exact).isPresent());
+        seen.filter(ObservedRole::exact).isPresent());
   }
 
   private Tla node(NodeName node) {

@@ -12,6 +12,7 @@ import io.systole.conformance.binding.Names;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.kernel.Trace;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
@@ -201,7 +202,7 @@ final class ControllerDecisions implements Trace {
   /** A notification leaves no result in the history. */
   private static Stream<TransitionKey> awaited(ControllerState state) {
     return state.ledger().underWay().stream()
-        .filter(intent -> !intent.call().is("notify"))
+        .filter(intent -> !intent.call().is(Task.NOTIFY))
         .map(LedgerEntry::key);
   }
 

@@ -42,8 +42,8 @@ public final class ClusterClient implements AutoCloseable {
   private final String command;
   private final Optional<String> user;
   private final TreeMap<String, IpcClient> clients = new TreeMap<>();
-  private ChangeWait.Settings waits =
-      new ChangeWait.Settings(Optional.empty(), "", Optional.empty(), _ -> {});
+  private ChangeSender.Settings waits =
+      new ChangeSender.Settings(Optional.empty(), "", Optional.empty(), _ -> {});
   private boolean onRemoteNode;
   private boolean queuesAttributes;
 
@@ -76,7 +76,7 @@ public final class ClusterClient implements AutoCloseable {
   public void holdChanges(Optional<Duration> timeout, Caller caller) {
     inPreview = caller.isInPreview();
     waits =
-        new ChangeWait.Settings(
+        new ChangeSender.Settings(
             timeout, caller.agentsResource(), Optional.of(caller.author()), caller.notices());
   }
 
@@ -113,7 +113,7 @@ public final class ClusterClient implements AutoCloseable {
     if (inPreview) {
       return request("cib", change.with("dry-run", "true"));
     }
-    try (ChangeWait wait = new ChangeWait(this, waits)) {
+    try (ChangeSender wait = new ChangeSender(this, waits)) {
       return wait.sendOnce(change);
     } catch (IpcException e) {
       throw failed("cib", e);
@@ -151,7 +151,7 @@ public final class ClusterClient implements AutoCloseable {
     if (inPreview) {
       return change(change);
     }
-    try (ChangeWait wait = new ChangeWait(this, waits)) {
+    try (ChangeSender wait = new ChangeSender(this, waits)) {
       return wait.sendAtLeastOnce(change);
     } catch (IpcException e) {
       throw failed("cib", e);

@@ -213,7 +213,7 @@ public class Session implements AutoCloseable {
 
   /** Sends a {@code <fence>} request, and returns the result when the cluster knows it. */
   public Element fence(Element request) throws AdminException {
-    return KnownFencing.run(cluster(), request);
+    return ConfirmedFencing.run(cluster(), request);
   }
 
   /**
@@ -227,7 +227,7 @@ public class Session implements AutoCloseable {
   }
 
   /** Waits for a state of the cluster, and returns the first CIB that shows the state. */
-  public Element await(Wait wait) throws AdminException {
+  public Element await(ClusterWait wait) throws AdminException {
     try (ClusterClient client = cluster()) {
       return wait.on(client, reporter.isPresent() ? reporter.get().observer(this) : _ -> {});
     }
@@ -236,7 +236,7 @@ public class Session implements AutoCloseable {
   /** Makes the observer that reports the progress of one wait. */
   @FunctionalInterface
   public interface ProgressReporter {
-    Wait.Observer observer(Session session) throws AdminException;
+    ClusterWait.Observer observer(Session session) throws AdminException;
   }
 
   /** Lets each wait report its progress as notices. */

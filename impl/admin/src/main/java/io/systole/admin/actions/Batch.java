@@ -6,7 +6,7 @@ import io.systole.admin.change.ChangeStep;
 import io.systole.admin.change.Goal;
 import io.systole.admin.change.Target;
 import io.systole.admin.cib.SavedCib;
-import io.systole.admin.plan.Course;
+import io.systole.admin.plan.TransitionSequence;
 import io.systole.admin.validation.AgentCheck;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationDiff;
@@ -52,7 +52,8 @@ public record Batch(List<Action<?>> edits, Duration limit) implements Action<Cib
           return edited;
         };
     return sum.stopsFirst()
-        ? StopFirst.perform(target, afterStop, atOnce, new StopFirst.Manner(false, true, limit))
+        ? EditAfterStop.perform(
+            target, afterStop, atOnce, new EditAfterStop.Manner(false, true, limit))
         : atOnce.perform(target);
   }
 
@@ -91,7 +92,8 @@ public record Batch(List<Action<?>> edits, Duration limit) implements Action<Cib
   private static List<String> lost(Element before, Element after) {
     long now = SavedCib.now(before);
     return Services.lost(
-        Course.of(before, now, Origin.LIVE).rest(), Course.of(after, now, Origin.LIVE).rest());
+        TransitionSequence.of(before, now, Origin.LIVE).rest(),
+        TransitionSequence.of(after, now, Origin.LIVE).rest());
   }
 
   /** Fails if more services are lost than previewed. A node can fail during the stop. */

@@ -12,7 +12,7 @@ import io.systole.admin.cib.Running;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.TemporaryStop;
-import io.systole.admin.plan.Course;
+import io.systole.admin.plan.TransitionSequence;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
 import io.systole.admin.view.Visibility;
@@ -215,8 +215,8 @@ public record SwitchoverRoute(
         CibView.of(cib)
             .changed(Element.of("change").withChildren(PromotionScores.exchange(cib, scores)))
             .whole();
-    Course during =
-        Course.of(
+    TransitionSequence during =
+        TransitionSequence.of(
             held(scored, TemporaryStop.lasting(now, Outcome.DEFAULT_LIMIT)), now, Origin.LIVE);
     if (!Goal.promoted(cloneId, to).isReached(during.rest())) {
       throw refusal(
@@ -234,7 +234,8 @@ public record SwitchoverRoute(
     }
     Set<String> lost =
         Multisets.difference(
-                Running.active(Course.of(cib, now, Origin.LIVE).rest()), Running.active(after))
+                Running.active(TransitionSequence.of(cib, now, Origin.LIVE).rest()),
+                Running.active(after))
             .elementSet();
     if (!lost.isEmpty()) {
       throw refusal(

@@ -5,7 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.collect.Multimaps;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.AgentCatalog;
-import io.systole.admin.agents.NewResource;
+import io.systole.admin.agents.AgentDefaults;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.options.AttributeSets;
@@ -62,7 +62,7 @@ public final class ChangeWarnings {
         .flatMap(user ->
             sets.possible(user, SetKind.PARAMETERS)
                 .flatMap(pair -> pair.attribute("name").stream())
-                .filter(name -> !new NewResource(user.id(), agent, metadata).knows(name))
+                .filter(name -> !new AgentDefaults(user.id(), agent, metadata).knows(name))
                 .map(name ->
                     lenientFormat(
                         "warning: %s: %s has no parameter '%s'; see: systole agent show %s",

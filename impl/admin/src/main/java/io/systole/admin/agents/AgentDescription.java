@@ -24,7 +24,7 @@ public record AgentDescription(
     AgentMetadata metadata = catalog.describe(agent);
     return new AgentDescription(
         agent.toString(),
-        ImmutableList.copyOf(new NewResource("NAME", agent, metadata).required()),
+        ImmutableList.copyOf(new AgentDefaults("NAME", agent, metadata).required()),
         metadata);
   }
 }

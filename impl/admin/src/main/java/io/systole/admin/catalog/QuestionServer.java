@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.SwitchoverRoute;
 import io.systole.admin.change.Outcome;
-import io.systole.admin.change.Prediction;
+import io.systole.admin.change.StepSimulation;
 import io.systole.admin.change.Verification;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.pictures.PlanPicture;
@@ -45,7 +45,7 @@ public final class QuestionServer implements CibQuestions {
           Outcome.Reached.class,
           PlanPicture.Sketched.class,
           PlanPreview.PlanQuestion.class,
-          Prediction.Steps.class,
+          StepSimulation.Steps.class,
           Reasons.WhyQuestion.class,
           ResourceGraph.Graph.class,
           SimulationResult.Simulated.class,

@@ -43,7 +43,7 @@ public final class Changes {
     R result = action.perform(target);
     Verification.check(target);
     askCluster(access, target);
-    Preview preview = Prediction.of(target, now);
+    Preview preview = StepSimulation.of(target, now);
     List<String> warnings = new AgentReview(action.agentCheck()).warnings(target);
     return done(result, target, Optional.of(preview.with(warnings)));
   }
@@ -63,7 +63,9 @@ public final class Changes {
         Optional.empty(),
         target -> {
           Optional<Preview> preview =
-              target.access().isLive() ? Optional.of(Prediction.of(target, now)) : Optional.empty();
+              target.access().isLive()
+                  ? Optional.of(StepSimulation.of(target, now))
+                  : Optional.empty();
           target.notes().stream()
               .filter(noted::add)
               .forEach(text -> session.caller().notices().accept("note: " + text));
@@ -81,7 +83,7 @@ public final class Changes {
             Optional.of(basis),
             target ->
                 holds(target)
-                    ? Optional.of(Prediction.of(target, Instant.now()))
+                    ? Optional.of(StepSimulation.of(target, Instant.now()))
                     : Optional.empty())
         .result();
   }
@@ -94,7 +96,7 @@ public final class Changes {
             action,
             Optional.of(basis),
             target -> {
-              Prediction.of(target, Instant.now()).requireNoInterruption();
+              StepSimulation.of(target, Instant.now()).requireNoInterruption();
               return Optional.empty();
             })
         .result();

@@ -191,7 +191,7 @@ public final class Target {
 
   /** The plan after all steps so far, as a preview shows it. */
   public PlanPreview plan() throws AdminException {
-    return Prediction.of(this, Instant.now()).plan();
+    return StepSimulation.of(this, Instant.now()).plan();
   }
 
   /** Adds a note on a consequence that neither the difference nor the plan shows. */

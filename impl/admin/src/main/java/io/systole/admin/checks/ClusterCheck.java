@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.checks.CheckResults.Scope;
-import io.systole.admin.shell.Inquiry;
+import io.systole.admin.shell.NodeQueries;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;
 import io.systole.admin.status.WatchdogRefusals;
@@ -73,7 +73,7 @@ public final class ClusterCheck {
       throws AdminException, CorosyncConf.MalformedException {
     if (session.actsForAnother()) {
       // The checks read files of this machine with the rights of the process.
-      Inquiry.requireUnrestricted(session);
+      NodeQueries.requireUnrestricted(session);
     }
     Findings whole = new Findings();
     Optional<ClusterState> cluster = ofCluster(session, conf, whole);
@@ -84,7 +84,7 @@ public final class ClusterCheck {
             .flatMap(node -> node.name().stream())
             .filter(name -> reach != Reach.THIS_NODE && !NodeName.same(name, self))
             .toList();
-    for (Inquiry.Answer answer : ask(session, others)) {
+    for (NodeQueries.Answer answer : ask(session, others)) {
       boolean bySsh =
           answer.content().isEmpty() && reach == Reach.CLUSTER_AND_SSH && !session.actsForAnother();
       ofOther(bySsh ? bySsh(answer, self) : answer, self, whole).ifPresent(scopes::add);
@@ -98,12 +98,12 @@ public final class ClusterCheck {
   }
 
   /** Asks other nodes. A refusal is no error, so the caller still gets this node's checks. */
-  private static List<Inquiry.Answer> ask(Session session, List<String> nodes) {
+  private static List<NodeQueries.Answer> ask(Session session, List<String> nodes) {
     try {
-      return Inquiry.ask(session, Element.of("check"), nodes);
+      return NodeQueries.ask(session, Element.of("check"), nodes);
     } catch (AdminException e) {
       return nodes.stream()
-          .map(node -> new Inquiry.Answer(node, Optional.empty(), e.getMessage(), 0))
+          .map(node -> new NodeQueries.Answer(node, Optional.empty(), e.getMessage(), 0))
           .toList();
     }
   }
@@ -121,8 +121,8 @@ public final class ClusterCheck {
     fencing.check(conf.nodes().size());
     new EvidenceChecks(cluster.options().values(), conf, out).check();
     new ResourceChecks(cluster, out).check(conf.nodes());
-    for (RemoteRights.Refusal refusal :
-        RemoteRights.refusals(cluster, session.agentCatalog()::script)) {
+    for (RemoteAgentRights.Refusal refusal :
+        RemoteAgentRights.refusals(cluster, session.agentCatalog()::script)) {
       out.add(Check.AGENT_REFUSED, refusal.text(), "a role for the node's name", refusal.remedy());
     }
     try {
@@ -191,20 +191,20 @@ public final class ClusterCheck {
     }
   }
 
-  private static Inquiry.Answer bySsh(Inquiry.Answer missing, String self) {
+  private static NodeQueries.Answer bySsh(NodeQueries.Answer missing, String self) {
     try {
       Element result =
           NodeShell.of(missing.node(), self, NodeShell.BRIEF)
               .document("systole cluster check --local --output-as=xml || [ $? = 1 ]");
-      return new Inquiry.Answer(
+      return new NodeQueries.Answer(
           missing.node(), result.child("checks"), missing.reason(), System.currentTimeMillis());
     } catch (AdminException e) {
-      return new Inquiry.Answer(
+      return new NodeQueries.Answer(
           missing.node(), Optional.empty(), missing.reason() + "; and by ssh: " + e.remedy(), 0);
     }
   }
 
-  private static Optional<Scope> ofOther(Inquiry.Answer answer, String self, Findings out) {
+  private static Optional<Scope> ofOther(NodeQueries.Answer answer, String self, Findings out) {
     String name = answer.node();
     Optional<Scope> scope =
         answer.content().flatMap(checks -> checks.child("node")).map(Scope::read);

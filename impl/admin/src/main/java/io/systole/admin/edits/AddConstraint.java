@@ -201,7 +201,7 @@ public record AddConstraint(
       throw AdminException.usage("a resource is named twice", "Name different resources.");
     }
     type.requireSettings(settings.keySet());
-    Enumerations.check(settings);
+    EnumeratedValues.check(settings);
     checkScore(settings, rule.isPresent());
   }
 
@@ -227,7 +227,7 @@ public record AddConstraint(
 
   @Override
   public List<String> words() {
-    return new Words("constraint", "add", type.word())
+    return new CommandLineBuilder("constraint", "add", type.word())
         .add(subjectWords())
         .value("--rule", rule)
         .pairs("", Maps.filterEntries(settings, one -> !one.equals(Map.entry("id", defaultId()))))

@@ -68,7 +68,7 @@ public record AddFenceLevel(
 
   @Override
   public List<String> words() {
-    return new Words("fence-level", "add", target.text(), Integer.toString(index))
+    return new CommandLineBuilder("fence-level", "add", target.text(), Integer.toString(index))
         .add(devices)
         .flag("--pattern", target.pattern())
         .value("--id", id.filter(own -> !own.equals(defaultId())))

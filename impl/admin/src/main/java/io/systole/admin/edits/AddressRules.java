@@ -4,7 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.net.InetAddresses;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.agents.NewResource;
+import io.systole.admin.agents.AgentDefaults;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +26,7 @@ final class AddressRules {
 
   private AddressRules() {}
 
-  static void check(NewResource resource, Map<String, String> parameters) throws AdminException {
+  static void check(AgentDefaults resource, Map<String, String> parameters) throws AdminException {
     for (Map.Entry<String, String> pair : parameters.entrySet()) {
       Optional<String> remedy = mistake(resource, pair.getKey(), pair.getValue());
       if (remedy.isPresent()) {
@@ -41,7 +41,7 @@ final class AddressRules {
     }
   }
 
-  private static Optional<String> mistake(NewResource resource, String name, String value) {
+  private static Optional<String> mistake(AgentDefaults resource, String name, String value) {
     if (name.equals(NETMASK)) {
       boolean length = value.matches("\\d{0,3}") && Integer.parseInt("0" + value) <= 128;
       return Optional.of("Write the length of the prefix, as in 24.")
@@ -82,7 +82,7 @@ final class AddressRules {
   }
 
   /** Whether a parameter refuses a network. Known only for resource-agents and fence-agents. */
-  private static boolean takesNoNetwork(NewResource resource, String name) {
+  private static boolean takesNoNetwork(AgentDefaults resource, String name) {
     return (resource.agent().isFenceDevice() || resource.agent().provider().equals("heartbeat"))
         && !List.of("portblock", "ipsec").contains(resource.agent().type())
         && !name.equals("alias_ip");

@@ -33,7 +33,7 @@ public record AssignRoles(boolean group, String name, ImmutableList<String> role
           "a name without spaces and a role are needed",
           "To take all roles away, use 'systole acl delete'.");
     }
-    List<Element> lists = draft.objects(Permissions.SECTION);
+    List<Element> lists = draft.objects(PermissionUpdater.SECTION);
     List<String> known =
         lists.stream().filter(one -> one.is(SetAclRole.ELEMENT)).map(Element::id).toList();
     for (String role : roles) {
@@ -48,9 +48,9 @@ public record AssignRoles(boolean group, String name, ImmutableList<String> role
     String element = group ? "acl_group" : "acl_target";
     List<Element> present =
         lists.stream().filter(one -> one.is(element) && of(one).name.equals(name)).toList();
-    present.stream().skip(1).forEach(second -> draft.remove(Permissions.SECTION, second));
+    present.stream().skip(1).forEach(second -> draft.remove(PermissionUpdater.SECTION, second));
     draft.put(
-        Permissions.SECTION,
+        PermissionUpdater.SECTION,
         (present.isEmpty() ? holder(draft, element) : present.getFirst())
             .withChildren(
                 roles.stream().distinct().map(role -> Element.of("role", "id", role)).toList()));
@@ -65,6 +65,6 @@ public record AssignRoles(boolean group, String name, ImmutableList<String> role
 
   @Override
   public List<String> words() {
-    return new Words("acl", group ? "group" : "user", name).add(roles).list();
+    return new CommandLineBuilder("acl", group ? "group" : "user", name).add(roles).list();
   }
 }

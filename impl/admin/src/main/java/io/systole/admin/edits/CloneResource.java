@@ -2,7 +2,7 @@ package io.systole.admin.edits;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.admin.agents.NewResource;
+import io.systole.admin.agents.AgentDefaults;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.options.SetKind;
 import io.systole.kernel.Task;
@@ -38,7 +38,7 @@ public record CloneResource(
     OptionRules.requirePlausible(OptionScope.RESOURCE, meta);
     Map<String, String> all = new LinkedHashMap<>(meta);
     if (promotable) {
-      List<NewResource> agents = new ArrayList<>();
+      List<AgentDefaults> agents = new ArrayList<>();
       for (Element primitive : resource.is("group") ? Draft.members(resource) : List.of(resource)) {
         agents.add(UpdateResource.advice(draft, primitive));
       }
@@ -53,12 +53,12 @@ public record CloneResource(
       ResourceReferences.redirectConstraints(draft, id, clone.id());
       ResourceReferences.notePatterns(draft, id, clone.id());
       SharedParts.keep(draft);
-      Permissions.follow(draft, Map.of(), List.of());
+      PermissionUpdater.follow(draft, Map.of(), List.of());
     }
   }
 
   /** Adds the meta-attributes of a promotable clone. At least one agent must be able to promote. */
-  static void makePromotable(Map<String, String> meta, List<NewResource> agents)
+  static void makePromotable(Map<String, String> meta, List<AgentDefaults> agents)
       throws AdminException {
     if (!agents.isEmpty()
         && agents.stream().noneMatch(one -> one.metadata().hasAction(Task.PROMOTE.word()))) {
@@ -75,7 +75,7 @@ public record CloneResource(
 
   /** Adds monitors for the promoted role, since a monitor without a role skips that instance. */
   private static Element withPromotedMonitors(
-      Draft draft, Element resource, List<NewResource> agents) throws AdminException {
+      Draft draft, Element resource, List<AgentDefaults> agents) throws AdminException {
     if (!resource.is("primitive")) {
       List<Element> children = new ArrayList<>();
       for (Element child : resource.children()) {
@@ -92,7 +92,7 @@ public record CloneResource(
             .equals(Optional.of(Role.PROMOTED))) {
       return resource;
     }
-    NewResource agent =
+    AgentDefaults agent =
         agents.stream().filter(one -> one.id().equals(resource.id())).findFirst().orElseThrow();
     return OperationSettings.of(
             agent.promotedMonitor(monitors.getFirst().attribute("interval", "")))
@@ -101,7 +101,7 @@ public record CloneResource(
 
   @Override
   public List<String> words() {
-    return new Words("resource", "clone", id)
+    return new CommandLineBuilder("resource", "clone", id)
         .value("--name", name)
         .flag("--promotable", promotable)
         .pairs("--meta", meta)

@@ -20,7 +20,9 @@ public interface ConfigurationEdit extends Action<CibVersion> {
   /** The arguments of {@code systole} that have the same effect. */
   List<String> words();
 
-  /** The ids of the objects that this edit defines. An {@link Addition} replaces existing ones. */
+  /**
+   * The ids of the objects that this edit defines. An {@link FileAddition} replaces existing ones.
+   */
   default Set<String> creates() {
     return Set.of();
   }
@@ -36,7 +38,7 @@ public interface ConfigurationEdit extends Action<CibVersion> {
   /** Records the edit. The cluster refuses it if the configuration has changed meanwhile. */
   @Override
   default CibVersion perform(Target target) throws AdminException {
-    Lookalikes.notes(words()).forEach(target::note);
+    UnicodeLookalikes.notes(words()).forEach(target::note);
     target.concerns(
         Sets.intersection(Set.copyOf(words()), Set.copyOf(CibFragments.resourceIds(target.cib()))));
     return target.applyIfUnchanged(

@@ -91,7 +91,7 @@ public record CreateAlert(
 
   @Override
   public List<String> words() {
-    return new Words("alert", "create", id, path)
+    return new CommandLineBuilder("alert", "create", id, path)
         .pairs("", parameters)
         .pairs("--meta", meta)
         .values("--recipient", recipients)

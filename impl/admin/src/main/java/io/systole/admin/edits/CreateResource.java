@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.AgentCatalog;
-import io.systole.admin.agents.NewResource;
+import io.systole.admin.agents.AgentDefaults;
 import io.systole.admin.validation.AgentCheck;
 import io.systole.cib.Cib;
 import io.systole.cib.options.SetKind;
@@ -51,10 +51,10 @@ public record CreateResource(
   public void edit(Draft draft) throws AdminException {
     String _ = draft.newId(id);
     boolean unchecked = flags.contains(Flag.FORCE) || draft.replays();
-    Optional<NewResource> advice =
+    Optional<AgentDefaults> advice =
         flags.contains(Flag.BARE) && unchecked
             ? Optional.empty()
-            : Optional.of(new NewResource(id, agent, draft.metadata(agent)));
+            : Optional.of(new AgentDefaults(id, agent, draft.metadata(agent)));
     if (!flags.contains(Flag.FORCE)) {
       settings.check(advice);
       requireParameters(advice);
@@ -91,8 +91,8 @@ public record CreateResource(
     return draft.objects(Draft.RESOURCES).getFirst();
   }
 
-  private void requireParameters(Optional<NewResource> advice) throws AdminException {
-    for (String name : advice.map(NewResource::required).orElse(List.of())) {
+  private void requireParameters(Optional<AgentDefaults> advice) throws AdminException {
+    for (String name : advice.map(AgentDefaults::required).orElse(List.of())) {
       if (!settings.parameters().containsKey(name)) {
         throw AdminException.usage(
             "the parameter '" + name + "' is required", "See: systole agent show " + agent);
@@ -100,7 +100,7 @@ public record CreateResource(
     }
   }
 
-  private Element primitive(Draft draft, Optional<NewResource> advice, Map<String, String> meta)
+  private Element primitive(Draft draft, Optional<AgentDefaults> advice, Map<String, String> meta)
       throws AdminException {
     Element primitive =
         Element.builder("primitive")
@@ -145,9 +145,9 @@ public record CreateResource(
 
   @Override
   public List<String> words() {
-    Words words =
+    CommandLineBuilder words =
         settings
-            .appendTo(new Words("resource", "create", id, agent.toString()))
+            .appendTo(new CommandLineBuilder("resource", "create", id, agent.toString()))
             .value("--group", group.map(GroupPosition::group));
     group.ifPresent(position -> position.appendTo(words));
     return words.add(flags.stream().sorted().map(flag -> "--" + flag.option()).toList()).list();

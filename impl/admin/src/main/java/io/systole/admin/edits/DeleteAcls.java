@@ -12,11 +12,12 @@ public record DeleteAcls(ImmutableList<String> ids) implements ConfigurationEdit
   @Override
   public void edit(Draft draft) throws AdminException {
     for (String id : ImmutableSet.copyOf(ids)) {
-      Element entry = find(draft.objects(Permissions.SECTION), id);
-      draft.remove(Permissions.SECTION, entry);
-      for (Element holder : draft.objects(Permissions.SECTION)) {
+      Element entry = find(draft.objects(PermissionUpdater.SECTION), id);
+      draft.remove(PermissionUpdater.SECTION, entry);
+      for (Element holder : draft.objects(PermissionUpdater.SECTION)) {
         if (entry.is(SetAclRole.ELEMENT) && AssignRoles.of(holder).roles().contains(id)) {
-          draft.put(Permissions.SECTION, holder.withoutChildren(role -> role.id().equals(id)));
+          draft.put(
+              PermissionUpdater.SECTION, holder.withoutChildren(role -> role.id().equals(id)));
           draft.note(
               AssignRoles.of(holder).name() + " loses the role " + id + ", with its denials");
         }
@@ -44,6 +45,6 @@ public record DeleteAcls(ImmutableList<String> ids) implements ConfigurationEdit
 
   @Override
   public List<String> words() {
-    return new Words("acl", "delete").add(ids).list();
+    return new CommandLineBuilder("acl", "delete").add(ids).list();
   }
 }

@@ -28,7 +28,7 @@ public record DeleteFenceLevels(LevelTarget target, Optional<Integer> index)
 
   @Override
   public List<String> words() {
-    return new Words("fence-level", "delete", target.text())
+    return new CommandLineBuilder("fence-level", "delete", target.text())
         .add(index.stream().map(Object::toString).toList())
         .flag("--pattern", target.pattern())
         .list();

@@ -38,6 +38,6 @@ public record DeleteObjects(Type type, ImmutableList<String> ids) implements Con
 
   @Override
   public List<String> words() {
-    return new Words(type.word(), "delete").add(ids).list();
+    return new CommandLineBuilder(type.word(), "delete").add(ids).list();
   }
 }

@@ -43,6 +43,6 @@ public record DeleteResources(ImmutableList<String> ids) implements Configuratio
 
   @Override
   public List<String> words() {
-    return new Words("resource", "delete").add(ids).list();
+    return new CommandLineBuilder("resource", "delete").add(ids).list();
   }
 }

@@ -34,6 +34,6 @@ public record DeleteTags(ImmutableList<String> ids) implements ConfigurationEdit
 
   @Override
   public List<String> words() {
-    return new Words("tag", "delete").add(ids).list();
+    return new CommandLineBuilder("tag", "delete").add(ids).list();
   }
 }

@@ -38,7 +38,7 @@ public record GroupPosition(String group, Optional<String> before, Optional<Stri
     draft.replaceResource(group, List.of(holder.withChildren(children)));
   }
 
-  Words appendTo(Words words) {
+  CommandLineBuilder appendTo(CommandLineBuilder words) {
     return words.value("--before", before).value("--after", after);
   }
 

@@ -38,7 +38,7 @@ public record GroupResources(GroupPosition position, ImmutableList<String> ids)
     }
     position.insert(draft, primitives);
     ResourceReferences.removeVanished(draft, Element.of(Draft.RESOURCES).withChildren(taken));
-    Permissions.follow(draft, Map.of(), ids);
+    PermissionUpdater.follow(draft, Map.of(), ids);
   }
 
   /** A primitive with the settings of its old containers that its new ones lack. */
@@ -56,6 +56,8 @@ public record GroupResources(GroupPosition position, ImmutableList<String> ids)
 
   @Override
   public List<String> words() {
-    return position.appendTo(new Words("resource", "group", position.group()).add(ids)).list();
+    return position
+        .appendTo(new CommandLineBuilder("resource", "group", position.group()).add(ids))
+        .list();
   }
 }

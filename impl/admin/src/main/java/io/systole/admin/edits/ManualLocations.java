@@ -55,7 +55,7 @@ public final class ManualLocations {
           location.id().equals(PREFER + from)
               ? PREFER + to
               : location.id().replace(ban, BAN + to + "-on-");
-      if (!draft.hasId(id) && !Permissions.mention(draft, location.id())) {
+      if (!draft.hasId(id) && !PermissionUpdater.mention(draft, location.id())) {
         draft.remove(Draft.CONSTRAINTS, location);
         draft.put(Draft.CONSTRAINTS, location.with("id", id));
       }

@@ -97,7 +97,8 @@ public final class NodeRule {
     if (!part.is("expression")) {
       return "("
           + String.join(
-              " ", new Words(part.name()).pairs("", part.without("id").attributes()).list())
+              " ",
+              new CommandLineBuilder(part.name()).pairs("", part.without("id").attributes()).list())
           + ")";
     }
     return TESTS.contains(operation)

@@ -88,11 +88,11 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
 
   @Override
   public String toString() {
-    return String.join(" ", new Words(name).pairs("", values).list());
+    return String.join(" ", new CommandLineBuilder(name).pairs("", values).list());
   }
 
   void check(Optional<AgentMetadata> agent) throws AdminException {
-    Lookalikes.refuse(Maps.filterKeys(values, key -> !key.equals("description")));
+    UnicodeLookalikes.refuse(Maps.filterKeys(values, key -> !key.equals("description")));
     if (agent.isPresent() && !OF_ALL_AGENTS.contains(name) && !agent.get().hasAction(name)) {
       throw AdminException.noSuch(
           "operation",
@@ -109,7 +109,7 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
       }
     }
     OptionRules.requirePlausible(OptionScope.OPERATION, own);
-    Enumerations.check(own);
+    EnumeratedValues.check(own);
   }
 
   /** Changes the primitive's matching operation, or adds this operation if none matches. */

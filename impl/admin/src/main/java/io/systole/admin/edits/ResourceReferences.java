@@ -64,7 +64,8 @@ final class ResourceReferences {
       return element;
     }
     if (element.has("xpath")) {
-      return element.with("xpath", Permissions.renamed(element.attribute("xpath", ""), from, to));
+      return element.with(
+          "xpath", PermissionUpdater.renamed(element.attribute("xpath", ""), from, to));
     }
     Element result =
         element.withChildren(

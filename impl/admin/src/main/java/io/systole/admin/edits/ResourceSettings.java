@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.agents.NewResource;
+import io.systole.admin.agents.AgentDefaults;
 import io.systole.admin.cib.Pairs;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.options.OptionScope;
@@ -49,12 +49,12 @@ public record ResourceSettings(
   }
 
   /** Checks names and values. Without an agent, any parameter passes. */
-  void check(Optional<NewResource> agent) throws AdminException {
-    Lookalikes.refuse(parameters);
-    Lookalikes.refuse(meta);
+  void check(Optional<AgentDefaults> agent) throws AdminException {
+    UnicodeLookalikes.refuse(parameters);
+    UnicodeLookalikes.refuse(meta);
     OptionRules.requirePlausible(OptionScope.RESOURCE, meta);
     for (OperationSettings operation : operations) {
-      operation.check(agent.map(NewResource::metadata));
+      operation.check(agent.map(AgentDefaults::metadata));
     }
     for (Map.Entry<String, String> use : utilization.entrySet()) {
       if (!use.getValue().isEmpty() && Values.strictNumber(use.getValue()).isEmpty()) {
@@ -69,7 +69,7 @@ public record ResourceSettings(
     }
   }
 
-  private void checkParameters(NewResource agent) throws AdminException {
+  private void checkParameters(AgentDefaults agent) throws AdminException {
     for (String name : Maps.filterValues(parameters, value -> !value.isEmpty()).keySet()) {
       if (!agent.knows(name)) {
         throw AdminException.noSuch(
@@ -85,7 +85,7 @@ public record ResourceSettings(
     }
   }
 
-  Words appendTo(Words words) {
+  CommandLineBuilder appendTo(CommandLineBuilder words) {
     return words
         .pairs("", parameters)
         .pairs("--meta", meta)

@@ -59,7 +59,7 @@ public record SetAclRole(String id, ImmutableList<String> permissions)
       throw unreadable("");
     }
     Optional<Element> old =
-        draft.objects(Permissions.SECTION).stream()
+        draft.objects(PermissionUpdater.SECTION).stream()
             .filter(one -> one.is(ELEMENT) && one.id().equals(id))
             .findFirst();
     Element role = old.isPresent() ? old.get() : Element.of(ELEMENT, "id", draft.newId(id));
@@ -76,7 +76,7 @@ public record SetAclRole(String id, ImmutableList<String> permissions)
               .findFirst()
               .orElseGet(() -> draft.withFreeIds(one)));
     }
-    draft.put(Permissions.SECTION, role.withChildren(children));
+    draft.put(PermissionUpdater.SECTION, role.withChildren(children));
   }
 
   private Element permission(Draft draft, String text) throws AdminException {
@@ -112,6 +112,6 @@ public record SetAclRole(String id, ImmutableList<String> permissions)
 
   @Override
   public List<String> words() {
-    return new Words("acl", "role", id).add(permissions).list();
+    return new CommandLineBuilder("acl", "role", id).add(permissions).list();
   }
 }

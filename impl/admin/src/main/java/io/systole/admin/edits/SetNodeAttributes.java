@@ -39,7 +39,7 @@ public record SetNodeAttributes(
 
   @Override
   public List<String> words() {
-    return new Words("node", "attribute", node)
+    return new CommandLineBuilder("node", "attribute", node)
         .pairs("", attributes)
         .pairs("--utilization", utilization)
         .list();

@@ -83,7 +83,7 @@ public record SetOptions(Scope scope, ImmutableMap<String, String> values, boole
 
   @Override
   public List<String> words() {
-    return new Words("options", "set")
+    return new CommandLineBuilder("options", "set")
         .flag(scope.flag, scope != Scope.CLUSTER)
         .pairs("", values)
         .flag("--force", force)

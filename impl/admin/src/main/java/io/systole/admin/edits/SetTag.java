@@ -43,6 +43,6 @@ public record SetTag(String id, ImmutableList<String> members) implements Config
 
   @Override
   public List<String> words() {
-    return new Words("tag", "set", id).add(members).list();
+    return new CommandLineBuilder("tag", "set", id).add(members).list();
   }
 }

@@ -51,7 +51,7 @@ final class SharedParts {
 
   /** Copies a part with new ids. Fails if the copy could show a hidden value to somebody. */
   static Element copy(Draft draft, Element part) throws AdminException {
-    if (Permissions.hideFromSomebody(draft, part)) {
+    if (PermissionUpdater.hideFromSomebody(draft, part)) {
       throw new AdminException(
           Kind.UNSAFE,
           "others use " + part.id() + " by id-ref, and a copy of it would escape the access lists",

@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.AgentCatalog;
-import io.systole.admin.agents.NewResource;
+import io.systole.admin.agents.AgentDefaults;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.settings.EffectiveSettings;
@@ -29,7 +29,8 @@ final class UniqueParameters {
    *
    * @param changed the parameters that the edit has set
    */
-  static void check(Draft draft, NewResource resource, Set<String> changed) throws AdminException {
+  static void check(Draft draft, AgentDefaults resource, Set<String> changed)
+      throws AdminException {
     Set<String> unique =
         resource.metadata().parameters().stream()
             .filter(one -> !one.uniqueGroup().isEmpty())

@@ -37,7 +37,7 @@ public record UpdateConstraint(
     AddConstraint.Type type = AddConstraint.of(old).type();
     boolean locates = type == AddConstraint.Type.LOCATION;
     check(type, locates);
-    Enumerations.check(settings);
+    EnumeratedValues.check(settings);
 
     Element edited = locates ? withPlace(draft, old) : old;
     AddConstraint.checkScore(
@@ -134,6 +134,9 @@ public record UpdateConstraint(
 
   @Override
   public List<String> words() {
-    return new Words("constraint", "update", id).pairs("", settings).value("--rule", rule).list();
+    return new CommandLineBuilder("constraint", "update", id)
+        .pairs("", settings)
+        .value("--rule", rule)
+        .list();
   }
 }

@@ -5,7 +5,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.AgentCatalog;
-import io.systole.admin.agents.NewResource;
+import io.systole.admin.agents.AgentDefaults;
 import io.systole.admin.cib.Pairs;
 import io.systole.admin.validation.AgentCheck;
 import io.systole.cib.options.References;
@@ -115,11 +115,11 @@ public record UpdateResource(
   }
 
   private void check(Draft draft, Element resource, boolean concernsAgent) throws AdminException {
-    Optional<NewResource> agent =
+    Optional<AgentDefaults> agent =
         concernsAgent ? Optional.of(advice(draft, resource)) : Optional.empty();
     settings.check(agent);
     for (OperationSettings operation : added) {
-      operation.check(agent.map(NewResource::metadata));
+      operation.check(agent.map(AgentDefaults::metadata));
     }
     Set<String> present =
         Sets.union(
@@ -137,11 +137,11 @@ public record UpdateResource(
   }
 
   /** The agent of a primitive, or that of its template. */
-  static NewResource advice(Draft draft, Element primitive) throws AdminException {
+  static AgentDefaults advice(Draft draft, Element primitive) throws AdminException {
     Optional<String> template = primitive.attribute("template");
     AgentName agent =
         AgentCatalog.nameOf(template.isPresent() ? draft.resource(template.get()) : primitive);
-    return new NewResource(primitive.id(), agent, draft.metadata(agent));
+    return new AgentDefaults(primitive.id(), agent, draft.metadata(agent));
   }
 
   @Override
@@ -152,7 +152,7 @@ public record UpdateResource(
   @Override
   public List<String> words() {
     return settings
-        .appendTo(new Words("resource", "update", id))
+        .appendTo(new CommandLineBuilder("resource", "update", id))
         .values("--add-op", added)
         .values("--remove-op", removed)
         .flag("--force", force)

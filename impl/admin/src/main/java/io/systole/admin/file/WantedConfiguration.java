@@ -7,9 +7,9 @@ import io.systole.admin.InputFiles;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.change.Target;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.edits.Addition;
 import io.systole.admin.edits.ConfigurationEdit;
 import io.systole.admin.edits.Draft;
+import io.systole.admin.edits.FileAddition;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -27,10 +27,10 @@ import java.util.Set;
 @FunctionalInterface
 public interface WantedConfiguration {
 
-  /** The wanted CIB. Commands build it on the nodes and the schema of the present one. */
+  /** The wanted CIB. A file of commands builds it on the target's nodes and schema. */
   Element on(Target target) throws AdminException;
 
-  /** Reads the edit of one command line. */
+  /** Parses one command line into an edit. */
   @FunctionalInterface
   interface Parser {
     ConfigurationEdit edit(List<String> words) throws AdminException;
@@ -56,7 +56,7 @@ public interface WantedConfiguration {
           name + " has more than " + (XmlLimits.FILE.maxBytes() >> 20) + " MiB",
           "Name a configuration.");
     }
-    // Byte order marks and the zeros of UTF-16 may precede the first sign.
+    // Byte order marks and the zero bytes of UTF-16 may precede the first character.
     String start = new String(bytes, 0, Math.min(bytes.length, 4096), StandardCharsets.ISO_8859_1);
     try {
       if (!start.matches("(?s)[\\s\\x00\\x80-\\xff]*<.*")) {
@@ -102,7 +102,7 @@ public interface WantedConfiguration {
 
   private static Element added(Target target, Element cib) throws AdminException {
     List<ConfigurationEdit> edits = CommandExport.editsOf(cib);
-    Addition addition = new Addition(target.cib(), edits);
+    FileAddition addition = new FileAddition(target.cib(), edits);
     Draft draft = addition.draft(target.session().agentCatalog());
     for (ConfigurationEdit edit : edits) {
       edit.edit(draft);
@@ -139,7 +139,7 @@ public interface WantedConfiguration {
         target.note("the last line has no end, so this export may be cut off");
       }
       AgentCatalog agents = target.session().agentCatalog();
-      Addition addition = new Addition(target.cib(), edits.values());
+      FileAddition addition = new FileAddition(target.cib(), edits.values());
       Draft draft =
           adds ? addition.draft(agents) : Draft.forReplay(target.cib(), Optional.of(agents));
       for (Map.Entry<CommandFile.Line, ConfigurationEdit> edit : edits.entrySet()) {
@@ -153,7 +153,7 @@ public interface WantedConfiguration {
     };
   }
 
-  /** Whether other commands of the file begin with the program's name, and this one does not. */
+  /** Whether this command lacks the prefix {@code systole} that other commands have. */
   private static boolean strays(CommandFile.Line line, List<CommandFile.Line> all) {
     return !line.words().getFirst().equals("systole")
         && all.stream().anyMatch(one -> one.words().getFirst().equals("systole"));

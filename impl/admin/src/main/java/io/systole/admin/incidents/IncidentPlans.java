@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableRangeSet;
 import com.google.common.collect.Range;
-import io.systole.admin.snapshots.Kept;
+import io.systole.admin.snapshots.SnapshotEntry;
 import io.systole.admin.snapshots.Source;
 import io.systole.admin.timeline.Timeline;
 import io.systole.kernel.NodeName;
@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the kept plans of incidents. The scheduler records a decision right after its plan. */
+/** Finds the stored plans of incidents by time: a decision is recorded right after its plan. */
 final class IncidentPlans {
 
   /** The longest time between a plan and the events of its decisions. */
   private static final long DELAY_MILLIS = 5000;
 
-  /** The most decisions that are looked up, the newest first, and the most plans of a node. */
+  /** The limit both for the decisions looked up (newest first) and for the plans per node. */
   private static final int MAX_PLANS = 2000;
 
   private IncidentPlans() {}
@@ -59,16 +59,16 @@ final class IncidentPlans {
    *
    * @param kept the answer to {@link #query}
    */
-  static ImmutableList<Source> of(Incident incident, List<Kept> kept) {
+  static ImmutableList<Source> of(Incident incident, List<SnapshotEntry> kept) {
     return decisions(incident)
         .flatMap(event -> kept.stream().filter(plan -> led(plan, event)).limit(1))
         .distinct()
-        .sorted(Comparator.comparing(Kept::time))
-        .map(Kept::source)
+        .sorted(Comparator.comparing(SnapshotEntry::time))
+        .map(SnapshotEntry::source)
         .collect(toImmutableList());
   }
 
-  private static boolean led(Kept plan, Timeline.Event event) {
+  private static boolean led(SnapshotEntry plan, Timeline.Event event) {
     long delay = event.time().toEpochMilli() - plan.name().millis();
     String text = ((ClusterEvent.Decided) event.facts()).text();
     return delay >= 0

@@ -6,7 +6,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.Session;
 import io.systole.admin.snapshots.Archive;
-import io.systole.admin.snapshots.Kept;
+import io.systole.admin.snapshots.SnapshotEntry;
 import io.systole.admin.timeline.Selection;
 import io.systole.admin.timeline.Timeline;
 import io.systole.scheduler.simulate.Services;
@@ -19,7 +19,7 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
 
   public static Incidents read(Session session, Selection selection) throws AdminException {
     Incidents found = of(Timeline.read(session, selection), present(session));
-    // The journal of a DC has its decisions, so each of these nodes has just answered.
+    // These nodes have just answered, because the decisions came from their journals.
     List<String> nodes = IncidentPlans.nodes(found.incidents);
     if (nodes.isEmpty()) {
       return found;
@@ -33,7 +33,7 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
                 selection.hidden(),
                 selection.maxBytes(),
                 selection.ssh()));
-    List<Kept> kept = archive.list(IncidentPlans.query(found.incidents));
+    List<SnapshotEntry> kept = archive.list(IncidentPlans.query(found.incidents));
     return new Incidents(
         found.incidents.stream()
             .map(one -> one.withPlans(IncidentPlans.of(one, kept)))
@@ -44,16 +44,17 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
   /**
    * Finds the incidents of a timeline.
    *
-   * @param present empty if the cluster is stopped; the events alone decide on the tasks then
+   * @param present the current state; empty if the cluster is stopped, so that the tasks follow
+   *     from the events alone
    */
   public static Incidents of(Timeline timeline, Optional<ClusterState> present) {
     IncidentFinder finder = new IncidentFinder(timeline);
-    return new Incidents(finder.incidents(new Remains(present)), timeline.gaps());
+    return new Incidents(finder.incidents(new FollowUps(present)), timeline.gaps());
   }
 
   /**
-   * The incident with this id. The return of a node may add an earlier event to an incident, so the
-   * id of each of its events finds it too.
+   * The incident with this id. The id of any event of an incident matches too, because a returning
+   * node may add an earlier first event.
    */
   public Optional<Incident> withId(String id) {
     return incidents.stream()

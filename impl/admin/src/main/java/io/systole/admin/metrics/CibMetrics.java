@@ -30,7 +30,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The metrics from the CIB, with the names of {@code ha_cluster_exporter}. */
-record CibMetrics(ClusterState cluster, Exposition out) {
+record CibMetrics(ClusterState cluster, SampleCollector out) {
   private static final String PREFIX = "ha_cluster_pacemaker_";
   private static final ImmutableList<String> OF_NODES =
       ImmutableList.of(

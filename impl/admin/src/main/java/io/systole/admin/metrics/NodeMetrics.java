@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Collects all metrics of a node. A part that does not answer is a metric, too. */
+/** Collects all metrics of a node. The success of each collector is a metric, too. */
 public final class NodeMetrics implements AutoCloseable {
   private final Path file;
   private final NodeConfiguration node;
@@ -31,10 +31,10 @@ public final class NodeMetrics implements AutoCloseable {
 
   @FunctionalInterface
   private interface Collector {
-    boolean collect(Exposition out) throws AdminException, CorosyncConf.MalformedException;
+    boolean collect(SampleCollector out) throws AdminException, CorosyncConf.MalformedException;
   }
 
-  /** Reads the node of a session. Each scrape has a session of its own. */
+  /** Takes the node's configuration from the session. Each scrape opens its own session. */
   public NodeMetrics(Session session) throws AdminException {
     this.file = session.configurationFile();
     this.node = session.configuration();
@@ -42,7 +42,7 @@ public final class NodeMetrics implements AutoCloseable {
   }
 
   public synchronized Metrics scrape() {
-    Exposition out = new Exposition();
+    SampleCollector out = new SampleCollector();
     collect("pacemaker", this::ofCib, out);
     collect("systole", this::ofDaemons, out);
     if (node.engine().type() == NodeConfiguration.EngineType.COROSYNC) {
@@ -63,7 +63,7 @@ public final class NodeMetrics implements AutoCloseable {
     watcher.close();
   }
 
-  private void collect(String name, Collector collector, Exposition out) {
+  private void collect(String name, Collector collector, SampleCollector out) {
     double begin = now();
     boolean success;
     try {
@@ -75,7 +75,7 @@ public final class NodeMetrics implements AutoCloseable {
     out.add("ha_cluster_scrape_duration_seconds", now() - begin, "collector", name);
   }
 
-  private boolean ofCib(Exposition out) throws AdminException {
+  private boolean ofCib(SampleCollector out) throws AdminException {
     try (Session session = new Session(file, new Caller("metrics", _ -> "", false, _ -> {}))) {
       CibAccess access = session.cib();
       Element cib = access.query("");
@@ -97,7 +97,7 @@ public final class NodeMetrics implements AutoCloseable {
     return true;
   }
 
-  private boolean ofDaemons(Exposition out) throws AdminException {
+  private boolean ofDaemons(SampleCollector out) throws AdminException {
     try (ClusterClient client = new ClusterClient(node.run())) {
       for (Element role : client.supervisorState().children("role")) {
         String name = role.attribute("name", "");
@@ -124,14 +124,14 @@ public final class NodeMetrics implements AutoCloseable {
     }
   }
 
-  private boolean ofStore(Exposition out) throws AdminException {
+  private boolean ofStore(SampleCollector out) throws AdminException {
     try (ClusterClient client = new ClusterClient(node.run())) {
       StoreMetrics.write(StoreStatus.of(client, node), out);
       return true;
     }
   }
 
-  private boolean ofCertificates(Exposition out) {
+  private boolean ofCertificates(SampleCollector out) {
     boolean allRead = true;
     for (CertificateFile one : CertificateFile.all(node)) {
       try {
@@ -149,7 +149,7 @@ public final class NodeMetrics implements AutoCloseable {
     return allRead;
   }
 
-  private static boolean ofCorosync(Exposition out)
+  private static boolean ofCorosync(SampleCollector out)
       throws AdminException, CorosyncConf.MalformedException {
     boolean answered =
         CorosyncMetrics.write(

@@ -9,7 +9,7 @@ import io.systole.admin.problems.StatusReport;
 final class ProblemMetrics {
   private ProblemMetrics() {}
 
-  static void write(StatusReport report, Exposition out) {
+  static void write(StatusReport report, SampleCollector out) {
     for (Problem one : report.problems()) {
       String[] labels = {
         "kind", Ascii.toLowerCase(one.kind().name()),

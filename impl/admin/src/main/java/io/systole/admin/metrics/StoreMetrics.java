@@ -6,7 +6,7 @@ import io.systole.admin.store.StoreStatus;
 final class StoreMetrics {
   private StoreMetrics() {}
 
-  static void write(StoreStatus status, Exposition out) {
+  static void write(StoreStatus status, SampleCollector out) {
     out.flag("systole_store_serving", status.waiting().isEmpty());
     status.waiting().ifPresent(why -> out.add("systole_store_waiting", 1, "reason", why.reason()));
     out.flag("systole_store_port_closed", status.closedPort().isPresent());

@@ -7,8 +7,8 @@ import com.google.common.collect.ImmutableRangeSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.plan.Step;
 import io.systole.admin.progress.Progress;
-import io.systole.admin.snapshots.Kept;
 import io.systole.admin.snapshots.Replay;
+import io.systole.admin.snapshots.SnapshotEntry;
 import io.systole.admin.snapshots.Source;
 import io.systole.admin.why.Reasons;
 import io.systole.node.snapshots.Snapshot;
@@ -28,23 +28,23 @@ import java.util.stream.Collectors;
 /** Finds the plan that has last decided on a resource or a node, and explains it. */
 final class DecisionFinder {
 
-  /** The most plans of each node among which the beginning of a change is sought. */
+  /** The most plans per node that are searched for the beginning of a change. */
   private static final int MAX_SEARCHED = 50;
 
   private static final int MAX_LISTED = 5;
   private static final int MAX_STEPS = 20;
   private static final int MAX_DEPARTURES = 3;
 
-  /** A plan that follows later than this is a new decision, even with the same goal. */
+  /** After a longer pause, a plan counts as a new decision, even with the same goal. */
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(30);
 
-  private final LookBack past;
+  private final PastSnapshot past;
   private final Optional<String> onNode;
   private final Replay then;
   private final String subject;
   private final List<String> notes = new ArrayList<>();
 
-  DecisionFinder(LookBack past, String name, Optional<String> onNode) {
+  DecisionFinder(PastSnapshot past, String name, Optional<String> onNode) {
     this.past = past;
     this.onNode = onNode;
     this.then = Replay.of(past.snapshot());
@@ -54,11 +54,12 @@ final class DecisionFinder {
 
   PastReasons reasons() throws AdminException {
     long millis = past.time().toEpochMilli();
-    List<Kept> plans = plans(SnapshotQuery.span(0, millis), Order.NEWEST_FIRST, MAX_SEARCHED);
+    List<SnapshotEntry> plans =
+        plans(SnapshotQuery.span(0, millis), Order.NEWEST_FIRST, MAX_SEARCHED);
     Optional<Source> next =
         plans(SnapshotQuery.span(millis + 1, Long.MAX_VALUE), Order.OLDEST_FIRST, 1).stream()
             .findFirst()
-            .map(Kept::source);
+            .map(SnapshotEntry::source);
     Optional<PastReasons.Decision> decision = decision(plans);
     Source basis = past.kept().source();
     boolean told =
@@ -74,18 +75,18 @@ final class DecisionFinder {
       noteIfUnfaithful(then, basis);
     }
     ImmutableList<Source> listed =
-        plans.stream().limit(MAX_LISTED).map(Kept::source).collect(toImmutableList());
+        plans.stream().limit(MAX_LISTED).map(SnapshotEntry::source).collect(toImmutableList());
     return new PastReasons(past.moment(notes), state, decision, listed.reverse(), next);
   }
 
   /**
-   * The number of the newest plans that carry out one change. A move whose fencing or stop has
-   * ended is planned again as a mere start, and that plan no longer shows why it moves. A restart
-   * or a fencing has its reason in each plan.
+   * Counts the newest plans that carry out one change. After its fencing or stop, a move is planned
+   * again as a mere start, and that plan no longer shows the reason for the move. A restart or a
+   * fencing has its reason in each plan.
    *
-   * @param plans at least one, the newest first, with only the decisions on one subject
+   * @param plans at least one plan, the newest first, with only the decisions on one subject
    */
-  static int lengthOfChange(List<Kept> plans) {
+  static int lengthOfChange(List<SnapshotEntry> plans) {
     int length = 1;
     while (length < plans.size() && continues(plans.get(length - 1), plans.get(length))) {
       length++;
@@ -93,7 +94,7 @@ final class DecisionFinder {
     return length;
   }
 
-  private static boolean continues(Kept later, Kept earlier) {
+  private static boolean continues(SnapshotEntry later, SnapshotEntry earlier) {
     Set<String> goals = goals(later);
     return !goals.contains("")
         && !goals.contains(Snapshot.Decision.FENCED)
@@ -101,24 +102,24 @@ final class DecisionFinder {
         && Duration.between(earlier.time(), later.time()).compareTo(LONGEST_PAUSE) <= 0;
   }
 
-  private static Set<String> goals(Kept plan) {
+  private static Set<String> goals(SnapshotEntry plan) {
     return plan.summary().decisions().stream()
         .map(Snapshot.Decision::goal)
         .collect(Collectors.toSet());
   }
 
-  private List<Kept> plans(ImmutableRangeSet<Long> millis, Order order, int limit)
+  private List<SnapshotEntry> plans(ImmutableRangeSet<Long> millis, Order order, int limit)
       throws AdminException {
     return past.archive()
         .list(new SnapshotQuery(millis, false, Optional.of(subject), order, limit));
   }
 
-  /** If the first plan of the change is damaged, the next one serves. */
-  private Optional<PastReasons.Decision> decision(List<Kept> plans) throws AdminException {
+  /** Explains the first plan of the change, or the next plan if that file is damaged. */
+  private Optional<PastReasons.Decision> decision(List<SnapshotEntry> plans) throws AdminException {
     if (plans.isEmpty()) {
       return Optional.empty();
     }
-    for (Kept plan : plans.subList(0, lengthOfChange(plans)).reversed()) {
+    for (SnapshotEntry plan : plans.subList(0, lengthOfChange(plans)).reversed()) {
       Optional<Snapshot> read = past.archive().read(plan);
       if (read.isPresent()) {
         Replay replay = Replay.of(read.get());
@@ -131,7 +132,7 @@ final class DecisionFinder {
     return Optional.empty();
   }
 
-  private PastReasons.Decision decision(Kept kept, Snapshot snapshot, Plan plan)
+  private PastReasons.Decision decision(SnapshotEntry kept, Snapshot snapshot, Plan plan)
       throws AdminException {
     Optional<String> on = onNode.filter(name -> plan.cluster().node(name) != null);
     Reasons reasons = explain(snapshot, plan, on);
@@ -152,14 +153,15 @@ final class DecisionFinder {
     return new PastReasons.Decision(withFencings(kept, snapshot), departure.build(), reasons);
   }
 
-  /** The fencings of a plan are often the reason for its other steps. */
-  private Source withFencings(Kept kept, Snapshot snapshot) {
+  /** The plan with the subject's decisions and all fencings, which often cause other steps. */
+  private Source withFencings(SnapshotEntry kept, Snapshot snapshot) {
     ImmutableList<Snapshot.Decision> shown =
         snapshot.summary().decisions().stream()
             .filter(one -> one.isFencing() || one.subjects().contains(subject))
             .limit(MAX_STEPS)
             .collect(toImmutableList());
-    return new Kept(kept.node(), kept.name(), snapshot.summary().shortened(shown)).source();
+    return new SnapshotEntry(kept.node(), kept.name(), snapshot.summary().shortened(shown))
+        .source();
   }
 
   private boolean knows(Plan plan) {

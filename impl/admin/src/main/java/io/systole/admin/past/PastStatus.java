@@ -8,7 +8,7 @@ import java.util.List;
 /** The status of the cluster at an earlier time, without the reports of the daemons. */
 public record PastStatus(Moment moment, StatusReport status) {
 
-  public static PastStatus of(LookBack past) throws AdminException {
+  public static PastStatus of(PastSnapshot past) throws AdminException {
     Snapshot snapshot = past.snapshot();
     return new PastStatus(
         past.moment(List.of()), StatusReport.at(snapshot.cib(), snapshot.summary().nowSeconds()));

@@ -13,7 +13,7 @@ import io.systole.admin.cib.Running;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.failover.Downtimes;
 import io.systole.admin.failover.Estimate;
-import io.systole.admin.failover.Timing;
+import io.systole.admin.failover.ExpectedDurations;
 import io.systole.admin.progress.RunningOperation;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
@@ -36,16 +36,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The steps that the cluster would take after a change, compared with those without it.
+ * The steps that the cluster would take after a change, compared with the steps without it.
  *
  * @param withChange false if only the present CIB was planned; all steps are then due anyway
- * @param underWay the running operations; the steps assume that they succeed
+ * @param underWay the running operations; the steps assume that these succeed
  * @param caused the steps that only the change makes necessary
  * @param dueAnyway the steps that the cluster takes with and without the change
  * @param dropped the steps that the change makes unnecessary
  * @param placements the resources that end on another node because of the change
- * @param outages of the services that the change interrupts, and that work again afterwards
- * @param operations how many operations of agents the cluster would run in all
+ * @param outages the downtimes of services that the change interrupts and that work again later
+ * @param operations the total number of agent operations that the cluster would run
  */
 public record PlanPreview(
     boolean withChange,
@@ -68,12 +68,12 @@ public record PlanPreview(
   public record Placement(
       String resource, boolean added, Optional<String> before, Optional<String> after) {}
 
-  /** Plans for a CIB before and after a change. Both have a status section. */
+  /** Compares the plans for the CIBs before and after a change. Both CIBs need a status. */
   public static PlanPreview of(
       Element cibBefore, Element cibAfter, long nowEpochSeconds, Origin origin) {
     return of(
-        Course.of(cibBefore, nowEpochSeconds, origin).plans(),
-        Course.of(cibAfter, nowEpochSeconds, origin).plans());
+        TransitionSequence.of(cibBefore, nowEpochSeconds, origin).plans(),
+        TransitionSequence.of(cibAfter, nowEpochSeconds, origin).plans());
   }
 
   /** Compares the plans without and with a change. */
@@ -120,7 +120,7 @@ public record PlanPreview(
     return caused.stream().filter(Step::interrupts).toList();
   }
 
-  /** The preview for people. */
+  /** The preview as lines of readable text. */
   public List<String> lines() {
     return PlanText.lines(this);
   }
@@ -173,7 +173,8 @@ public record PlanPreview(
     if (interrupted.isEmpty()) {
       return ImmutableList.of();
     }
-    Downtimes times = new Downtimes(cluster, Playthrough.steps(plans, new Timing(cluster)));
+    Downtimes times =
+        new Downtimes(cluster, Playthrough.steps(plans, new ExpectedDurations(cluster)));
     return interrupted.stream()
         .flatMap(one -> times.ofInterruption(one).map(time -> new Outage(one.id(), time)).stream())
         .collect(toImmutableList());

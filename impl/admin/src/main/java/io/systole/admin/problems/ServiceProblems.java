@@ -13,7 +13,7 @@ import io.systole.admin.cib.Forecast;
 import io.systole.admin.cib.Running;
 import io.systole.admin.failover.Downtimes;
 import io.systole.admin.failover.Estimate;
-import io.systole.admin.failover.Timing;
+import io.systole.admin.failover.ExpectedDurations;
 import io.systole.admin.plan.Step;
 import io.systole.admin.problems.Problem.Kind;
 import io.systole.admin.problems.Problem.Response;
@@ -45,7 +45,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The problems of the services. A healthy cluster costs no plan. */
+/** Finds the problems of the services. No plan is computed for a healthy cluster. */
 final class ServiceProblems {
   private final ClusterState cluster;
   private final StatusReport report;
@@ -54,10 +54,10 @@ final class ServiceProblems {
   private final Supplier<ActionCauses> causes;
   private final Supplier<ImmutableListMultimap<String, Step>> steps;
   private final Supplier<Downtimes> recovery;
-  private final Supplier<Timing> timing;
+  private final Supplier<ExpectedDurations> timing;
   private final Remedies remedies;
 
-  /** By service, the newest first. */
+  /** The failed operations by service, the newest first. */
   private final ImmutableListMultimap<String, FailedOperation> failures;
 
   ServiceProblems(Element cib, ClusterState cluster, StatusReport report) {
@@ -75,7 +75,7 @@ final class ServiceProblems {
                         .map(one -> one.outermost().id())
                         .orElse("")));
     recovery = Suppliers.memoize(() -> recovery(cib));
-    timing = Suppliers.memoize(() -> new Timing(cluster));
+    timing = Suppliers.memoize(() -> new ExpectedDurations(cluster));
     remedies = new Remedies(cib, cluster, report);
     failures =
         Multimaps.index(
@@ -162,12 +162,12 @@ final class ServiceProblems {
                 .with(remedies.afterFailure(one.resource())));
   }
 
-  /** The failure of a monitor whose instance is not recovered yet. The outage began with it. */
+  /** The failed monitor that began the outage, if its instance is not recovered yet. */
   private Optional<FailedOperation> crash(Resource top) {
     return present(top).filter(one -> one.entry().intervalMillis() > 0);
   }
 
-  /** The newest failure that still keeps an instance from working, or from its node. */
+  /** The newest failure that still keeps an instance from working, or bans it from its node. */
   private Optional<FailedOperation> present(Resource top) {
     return failures.get(top.id()).stream()
         .filter(one ->
@@ -234,7 +234,7 @@ final class ServiceProblems {
         .orElseGet(() -> remedies.of(top));
   }
 
-  /** A service without an operation of its own may wait for any other. */
+  /** A service without a running operation of its own may wait for any running operation. */
   private Optional<Estimate> timeLeft(Resource top, Progress own) {
     List<RunningOperation> awaited =
         own.running().isEmpty() && !own.waiting().isEmpty()
@@ -245,13 +245,14 @@ final class ServiceProblems {
         : recovery.get().untilBack(top, 0);
   }
 
-  /** The scheduler plans the running operations anew. */
+  /** Simulates the recovery, in which the scheduler plans the running operations anew. */
   private Downtimes recovery(Element cib) {
     ClusterState rest =
         ClusterState.read(
             RunningOperations.removed(EffectiveCib.of(cib)), cluster.now(), Origin.LIVE);
     return new Downtimes(
-        rest, Playthrough.from(rest, new Timing(rest, report.progress().running())).steps());
+        rest,
+        Playthrough.from(rest, new ExpectedDurations(rest, report.progress().running())).steps());
   }
 
   private Stream<Problem> unfitReplicas(Service service, Resource top) {
@@ -268,7 +269,7 @@ final class ServiceProblems {
                 .because(Optional.of(reason)));
   }
 
-  /** A replica with a score and without a ban is fit. Only a plan can judge any other one. */
+  /** A replica with a promotion score and no ban is promotable. Other replicas need a plan. */
   private boolean mayLackReplica(Resource instance) {
     if (!instance.isPrimitive()
         || !instance.top().promotable()

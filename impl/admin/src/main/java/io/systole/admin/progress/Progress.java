@@ -25,9 +25,9 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
- * The operations that run now, and the planned ones that wait.
+ * The operations that run now, and the planned operations that wait.
  *
- * @param duties the steps that a recovery which has begun still owes, whether they wait or not
+ * @param duties the steps that a begun recovery still owes, whether they wait or not
  */
 public record Progress(
     ImmutableList<RunningOperation> running,
@@ -48,15 +48,13 @@ public record Progress(
     return of(cib, cluster, RunningOperation.in(cib, cluster), missingControllers);
   }
 
-  /**
-   * Plans only if there is something to wait for. Without the quorum's value the plan is unknown.
-   */
+  /** Computes a plan only if something may wait, and the CIB has {@code have-quorum}. */
   public static Progress of(
       Element cib,
       ClusterState cluster,
       ImmutableList<RunningOperation> running,
       List<String> missingControllers) {
-    Admission admission = new Admission(cluster, running, missingControllers);
+    OrderObstacles admission = new OrderObstacles(cluster, running, missingControllers);
     boolean fences =
         cluster.nodes().stream().anyMatch(node -> node.unclean() && cluster.canFence(node));
     boolean owes =
@@ -77,7 +75,8 @@ public record Progress(
     Plan plan = Forecast.live(cib, cluster.now(), cluster.origin());
     return new Progress(
         running,
-        ImmutableList.copyOf(Iterables.concat(refused, new Waits(plan, running, admission).all())),
+        ImmutableList.copyOf(
+            Iterables.concat(refused, new WaitAnalyzer(plan, running, admission).all())),
         plan.preferences().duties().open().stream()
             .map(duty -> OwedStep.of(duty, plan.cluster()))
             .collect(toImmutableList()));
@@ -109,7 +108,7 @@ public record Progress(
     return duties.stream().filter(one -> !listed.contains(one)).toList();
   }
 
-  /** One sentence per operation, the running ones first. */
+  /** One sentence per operation, the running operations first. */
   public List<String> sentences() {
     return Streams.concat(
             running.stream().map(RunningOperation::sentence),

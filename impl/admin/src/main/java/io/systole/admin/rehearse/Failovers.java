@@ -10,9 +10,9 @@ import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.Session;
 import io.systole.admin.cib.Running;
 import io.systole.admin.cib.SavedCib;
+import io.systole.admin.failover.EngineFacts;
 import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.Failover;
-import io.systole.admin.failover.Surroundings;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.FenceDeviceTest;
 import io.systole.admin.view.CibQuestion;
@@ -50,20 +50,20 @@ public record Failovers(ImmutableList<Failover> services) {
       Comparator.comparing((Failover one) -> !one.isPossible())
           .thenComparing(one -> one.outage().map(Estimate::millis).orElse(0L));
 
-  /** The CIB manager keeps the answer for a large cluster, and has none at the first question. */
+  /** Gets the failovers. For a large cluster, the CIB manager's cache answers; it starts empty. */
   public static Failovers ask(Session session, CibAccess access, ClusterState cluster, Element cib)
       throws AdminException {
     if (!isAtRest(cluster, cib)) {
       return NONE;
     }
-    CibQuestion<Failovers> question = new Losses(Surroundings.of(session));
+    CibQuestion<Failovers> question = new Losses(EngineFacts.of(session));
     return (long) cluster.resources().size() * cluster.nodes().size() <= MAX_OWN_WORK
         ? access.ask(question, cib)
         : access.keptAnswer(question).orElse(NONE);
   }
 
   /** Simulates the loss of each node on a whole CIB. */
-  public static Failovers of(Element cib, long nowEpochSeconds, Surroundings surroundings) {
+  public static Failovers of(Element cib, long nowEpochSeconds, EngineFacts surroundings) {
     SettledCluster stage = SettledCluster.asItIs(cib, nowEpochSeconds);
     ClusterState cluster = stage.cluster();
     if (!isAtRest(cluster, cib)) {
@@ -90,7 +90,7 @@ public record Failovers(ImmutableList<Failover> services) {
   }
 
   /** Asks whether each service can fail over after the loss of its node. */
-  public record Losses(Surroundings surroundings) implements CibQuestion<Failovers> {
+  public record Losses(EngineFacts surroundings) implements CibQuestion<Failovers> {
     @Override
     public Class<Failovers> result() {
       return Failovers.class;
@@ -163,7 +163,7 @@ public record Failovers(ImmutableList<Failover> services) {
     private final ClusterHealth health;
     private Optional<Plan> plan = Optional.empty();
 
-    Loss(SettledCluster stage, Node lost, Surroundings surroundings, Set<String> broken) {
+    Loss(SettledCluster stage, Node lost, EngineFacts surroundings, Set<String> broken) {
       this.stage = stage;
       this.node = lost.name();
       this.broken = broken;

@@ -2,18 +2,18 @@ package io.systole.admin.rehearse;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.admin.failover.Equipment;
+import io.systole.admin.failover.FencingEquipment;
 import io.systole.scheduler.state.ClusterState;
 
 /**
  * The means to fence one node, according to the configuration.
  *
- * @param possible whether the nodes that are online can fence it
- * @param devices the ids of the devices that have it as a target
+ * @param possible whether the online nodes can fence the node
+ * @param devices the ids of the devices that have the node as a target
  */
 public record FenceCoverage(boolean possible, ImmutableList<String> devices) {
   public static FenceCoverage of(ClusterState cluster, String node) {
-    Equipment equipment = new Equipment(cluster);
+    FencingEquipment equipment = new FencingEquipment(cluster);
     return new FenceCoverage(
         equipment.canFence(cluster, node, ImmutableSet.of()), equipment.devices(node));
   }

@@ -2,8 +2,8 @@ package io.systole.admin.rehearse;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.failover.Surroundings;
-import io.systole.admin.failover.Timing;
+import io.systole.admin.failover.EngineFacts;
+import io.systole.admin.failover.ExpectedDurations;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
@@ -17,12 +17,12 @@ import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import java.util.List;
 
-/** A cluster at rest, on which failures are played. */
+/** A cluster at rest, on which failures are simulated. */
 final class SettledCluster {
-  private final Timing timing;
+  private final ExpectedDurations timing;
   private final Playthrough settled;
 
-  /** A configuration without a status gets all its nodes and tickets. */
+  /** Settles a CIB. If it has no status, all nodes come up and all tickets are granted. */
   SettledCluster(Element cib, long now) {
     this(cib, now, true);
   }
@@ -45,25 +45,25 @@ final class SettledCluster {
                         Modification.TicketChange.GRANT, ticket.attribute("ticket", "")))
                 .collect(ImmutableList.toImmutableList()),
             ImmutableList.of());
-    timing = new Timing(given);
+    timing = new ExpectedDurations(given);
     ClusterState begun = withPromotionScores(Playthrough.inject(given, up));
     settled =
         settle
-            ? Playthrough.from(begun, new Trial(this, given, Surroundings.USUAL))
+            ? Playthrough.from(begun, new Trial(this, given, EngineFacts.USUAL))
             : new Playthrough(begun, ImmutableList.of(), true);
   }
 
   private SettledCluster(ClusterState given) {
-    timing = new Timing(given);
+    timing = new ExpectedDurations(given);
     settled = new Playthrough(given, ImmutableList.of(), true);
   }
 
-  /** A running cluster, to which nothing is added. */
+  /** A running cluster exactly as the CIB shows it, without any simulated start. */
   static SettledCluster asItIs(Element cib, long now) {
     return new SettledCluster(read(cib, now));
   }
 
-  /** No executor ends the running operations here. The scheduler plans them anew. */
+  /** Drops the running operations, which no executor would end. The scheduler replans them. */
   private static ClusterState read(Element cib, long now) {
     return ClusterState.read(RunningOperations.removed(EffectiveCib.of(cib)), now, Origin.LIVE);
   }
@@ -101,18 +101,18 @@ final class SettledCluster {
     return settled.atRest();
   }
 
-  Timing timing() {
+  ExpectedDurations timing() {
     return timing;
   }
 
-  /** Each failure comes when the cluster has done what it can about the one before. */
+  /** Simulates failures in sequence, each after the cluster has reacted to the previous one. */
   Trial.Result play(List<Failure> failures) {
-    Trial trial = new Trial(this, cluster(), Surroundings.USUAL);
+    Trial trial = new Trial(this, cluster(), EngineFacts.USUAL);
     failures.subList(0, failures.size() - 1).forEach(trial::inject);
     return trial.inject(failures.getLast());
   }
 
-  /** Agents set these. Where none has, each instance may be promoted. */
+  /** Adds the promotion scores that agents would set, so that each instance may be promoted. */
   private static ClusterState withPromotionScores(ClusterState cluster) {
     Element cib = cluster.cib();
     List<String> names =

@@ -5,7 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.Session;
 import io.systole.admin.cib.Redaction;
-import io.systole.admin.shell.Inquiry;
+import io.systole.admin.shell.NodeQueries;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;
 import io.systole.admin.timeline.EventTexts;
@@ -37,12 +37,12 @@ import java.util.Set;
 
 /**
  * Fetches the snapshots of nodes: through the cluster, else from the local files or by ssh. A node
- * that cannot be asked is a gap, and is not asked again. It is for users who may read the whole
- * CIB.
+ * that does not answer is recorded as a gap, and is not asked again. The caller must have the right
+ * to read the whole CIB.
  */
 public final class Archive {
 
-  /** The answer of a controller from before the first version that keeps plans. */
+  /** The answer of a controller whose version is too old to keep plans. */
   private static final String UNKNOWN_QUESTION = "it does not know <" + SnapshotQuery.TAG + ">";
 
   private final Session session;
@@ -50,10 +50,10 @@ public final class Archive {
   private final List<String> nodes;
   private final Set<Timeline.Gap> gaps = new LinkedHashSet<>();
 
-  /** The nodes that have answered, but not through the cluster. */
+  /** The routes to the nodes that have answered by ssh or from local files. */
   private final Map<String, Route> detours = new HashMap<>();
 
-  /** The way to a node that does not answer through the cluster. */
+  /** Opens a shell on a node that does not answer through the cluster. */
   @FunctionalInterface
   public interface Shells {
     Shell of(String node, String self) throws AdminException;
@@ -72,17 +72,17 @@ public final class Archive {
     this.shells = shells.filter(_ -> !session.actsForAnother());
   }
 
-  /** For the nodes of a selection, and by ssh if it allows that. */
+  /** An archive for the nodes of a selection. It uses ssh if the selection allows that. */
   public static Archive of(Session session, Selection selection) throws AdminException {
     Shells ssh = (node, self) -> NodeShell.of(node, self, NodeShell.BRIEF);
     return new Archive(
         session, selection.names(session), Optional.of(ssh).filter(_ -> selection.ssh()));
   }
 
-  /** This node's own answer to a question, for another node that has logged in. */
+  /** Answers a question from this node's files, for another node that has logged in by ssh. */
   public static Element answer(Session session, Element question) throws AdminException {
     session.requireOwnCluster();
-    Inquiry.requireUnrestricted(session);
+    NodeQueries.requireUnrestricted(session);
     try {
       return local(session).ask(question);
     } catch (IOException e) {
@@ -90,16 +90,17 @@ public final class Archive {
     }
   }
 
-  /** The entries of all nodes in the query's order, at most its limit from each. */
-  public List<Kept> list(SnapshotQuery query) throws AdminException {
-    List<Kept> all = new ArrayList<>();
+  /** The snapshots of all nodes, sorted as the query asks, and at most its limit per node. */
+  public List<SnapshotEntry> list(SnapshotQuery query) throws AdminException {
+    List<SnapshotEntry> all = new ArrayList<>();
     Element question = query.toXml();
     List<String> direct = nodes.stream().filter(node -> !detours.containsKey(node)).toList();
-    Map<String, Inquiry.Answer> answers = new HashMap<>();
-    Inquiry.ask(session, question, direct).forEach(answer -> answers.put(answer.node(), answer));
+    Map<String, NodeQueries.Answer> answers = new HashMap<>();
+    NodeQueries.ask(session, question, direct)
+        .forEach(answer -> answers.put(answer.node(), answer));
     for (String node : List.copyOf(nodes)) {
       try {
-        Inquiry.Answer answer = answers.get(node);
+        NodeQueries.Answer answer = answers.get(node);
         all.addAll(
             pages(node, query, answer == null ? ask(node, question) : content(answer, question)));
       } catch (IOException e) {
@@ -107,24 +108,24 @@ public final class Archive {
         gaps.add(new Timeline.Gap(node, "its plans and states are missing: " + e.getMessage()));
       }
     }
-    Comparator<Kept> byTime =
-        Comparator.comparing(Kept::time).thenComparingLong(one -> one.name().number());
+    Comparator<SnapshotEntry> byTime =
+        Comparator.comparing(SnapshotEntry::time).thenComparingLong(one -> one.name().number());
     all.sort(query.order() == SnapshotQuery.Order.OLDEST_FIRST ? byTime : byTime.reversed());
     return all;
   }
 
   /**
-   * A snapshot for an answer. Its failures do not quote the passwords of that time, which no later
-   * filter knows. Empty, with a gap, if it is damaged or its node has gone.
+   * Reads a snapshot, and removes the passwords of that time from its exit reasons, since no later
+   * filter knows them. Empty, with a gap recorded, if the file is damaged or its node is gone.
    */
-  public Optional<Snapshot> read(Kept kept) throws AdminException {
+  public Optional<Snapshot> read(SnapshotEntry kept) throws AdminException {
     return packed(kept)
         .flatMap(bytes -> unpacked(kept, bytes))
         .map(one -> new Snapshot(one.summary(), new Redaction(_ -> false).exitReasons(one.cib())));
   }
 
-  /** The file of a snapshot. Empty, with a gap, if it cannot be fetched. */
-  public Optional<byte[]> packed(Kept kept) throws AdminException {
+  /** The bytes of a snapshot's file. Empty, with a gap recorded, if the fetch fails. */
+  public Optional<byte[]> packed(SnapshotEntry kept) throws AdminException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     try {
       while (all.size() < kept.name().bytes()) {
@@ -142,8 +143,8 @@ public final class Archive {
     }
   }
 
-  /** Empty, with a gap, if the bytes are damaged. */
-  public Optional<Snapshot> unpacked(Kept kept, byte[] packed) {
+  /** Decodes a snapshot. Empty, with a gap recorded, if the bytes are damaged. */
+  public Optional<Snapshot> unpacked(SnapshotEntry kept, byte[] packed) {
     try {
       return Optional.of(SnapshotCodec.unpack(packed));
     } catch (IOException e) {
@@ -161,12 +162,12 @@ public final class Archive {
     return ImmutableList.copyOf(gaps);
   }
 
-  private List<Kept> pages(String node, SnapshotQuery query, Element first)
+  private List<SnapshotEntry> pages(String node, SnapshotQuery query, Element first)
       throws AdminException, IOException {
-    List<Kept> found = new ArrayList<>();
+    List<SnapshotEntry> found = new ArrayList<>();
     SnapshotPage page = SnapshotPage.of(first);
     while (true) {
-      page.entries().forEach(one -> found.add(new Kept(node, one.name(), one.summary())));
+      page.entries().forEach(one -> found.add(new SnapshotEntry(node, one.name(), one.summary())));
       page.damaged().forEach(name -> skipped(node, name, "it is damaged"));
       Optional<Long> rest = page.restMillis();
       if (rest.isEmpty() || found.size() >= query.limit()) {
@@ -183,11 +184,11 @@ public final class Archive {
   private Element ask(String node, Element question) throws AdminException, IOException {
     Route detour = detours.get(node);
     return detour == null
-        ? content(Inquiry.ask(session, question, List.of(node)).getFirst(), question)
+        ? content(NodeQueries.ask(session, question, List.of(node)).getFirst(), question)
         : detour.ask(question);
   }
 
-  private Element content(Inquiry.Answer answer, Element question)
+  private Element content(NodeQueries.Answer answer, Element question)
       throws AdminException, IOException {
     if (answer.content().isPresent()) {
       return answer.content().get();
@@ -201,7 +202,7 @@ public final class Archive {
     return content;
   }
 
-  private Route detour(Inquiry.Answer failed) throws AdminException, IOException {
+  private Route detour(NodeQueries.Answer failed) throws AdminException, IOException {
     String self = session.configuration().node().value();
     if (NodeName.same(failed.node(), self) && !session.actsForAnother()) {
       return local(session);

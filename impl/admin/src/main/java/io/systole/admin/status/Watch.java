@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.cib.SavedCib;
-import io.systole.admin.shell.Inquiry;
+import io.systole.admin.shell.NodeQueries;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.cib.resources.WatchedResources;
 import io.systole.protocol.executor.Watches;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * Whether the crash of a primitive is noticed at once.
  *
- * @param node empty if no node watches it
+ * @param node the watching node; empty if no node watches the primitive
  * @param detail the watched processes or unit, or else the reason why there are none
  */
 public record Watch(String resource, String node, boolean watched, String detail) {
@@ -43,16 +43,16 @@ public record Watch(String resource, String node, boolean watched, String detail
                     .filter(wanted::contains)
                     .map(id -> Element.of("primitive", "id", id))
                     .toList());
-    List<Inquiry.Answer> answers = new ArrayList<>();
+    List<NodeQueries.Answer> answers = new ArrayList<>();
     try {
       if (!question.children().isEmpty()) {
-        answers.addAll(Inquiry.ask(session, question, session.reachableNodes()));
+        answers.addAll(NodeQueries.ask(session, question, session.reachableNodes()));
       }
     } catch (AdminException e) {
       if (e.kind() == AdminException.Kind.NOT_ALLOWED) {
         return ImmutableList.of(); // access lists hide the processes of the nodes
       }
-      answers.add(new Inquiry.Answer("this node", Optional.empty(), e.getMessage(), 0));
+      answers.add(new NodeQueries.Answer("this node", Optional.empty(), e.getMessage(), 0));
     }
     return ids.stream()
         .flatMap(id ->
@@ -63,7 +63,7 @@ public record Watch(String resource, String node, boolean watched, String detail
         .collect(ImmutableList.toImmutableList());
   }
 
-  static Stream<Watch> among(List<Inquiry.Answer> answers, String id) {
+  static Stream<Watch> among(List<NodeQueries.Answer> answers, String id) {
     List<Watch> found =
         answers.stream()
             .flatMap(answer -> answer.content().stream())

@@ -7,7 +7,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.Session;
 import io.systole.admin.cib.Redaction;
-import io.systole.admin.shell.Inquiry;
+import io.systole.admin.shell.NodeQueries;
 import io.systole.admin.shell.NodeShell;
 import io.systole.cib.secrets.SecretNames;
 import io.systole.cib.values.Values;
@@ -51,10 +51,11 @@ final class NodeJournals {
   static Timeline read(Session session, Selection selection) throws AdminException {
     session.requireOwnCluster();
     NodeJournals journals = new NodeJournals(session, selection);
-    List<Inquiry.Answer> answers =
-        Inquiry.ask(session, journals.question(selection.span().to()), selection.names(session));
+    List<NodeQueries.Answer> answers =
+        NodeQueries.ask(
+            session, journals.question(selection.span().to()), selection.names(session));
     journals.learnSecrets();
-    for (Inquiry.Answer answer : answers) {
+    for (NodeQueries.Answer answer : answers) {
       if (answer.content().isPresent()) {
         journals.pages(answer.node(), answer.content().get());
       } else {
@@ -71,7 +72,7 @@ final class NodeJournals {
         .build();
   }
 
-  /** The daemons hide the secrets that they know. These are for text that repeats another one. */
+  /** The daemons hide the secrets that they know. This learns others that a text may repeat. */
   private void learnSecrets() throws AdminException {
     Path folder = Secrets.of(session.configuration()).folder();
     if (Files.isReadable(folder)) {
@@ -86,15 +87,15 @@ final class NodeJournals {
     }
   }
 
-  /** Each further page ends where the last one began, since entries may share a millisecond. */
+  /** Fetches older pages. Pages overlap, because entries may share a millisecond. */
   private void pages(String node, Element first) throws AdminException {
     Element page = first;
     long until = selection.span().to().toEpochMilli();
     long left = add(page, share);
     while (hasMore(page) && left >= 0) {
       until = Math.min(until - 1, oldest(page));
-      Inquiry.Answer next =
-          Inquiry.ask(session, question(Instant.ofEpochMilli(until)), List.of(node)).getFirst();
+      NodeQueries.Answer next =
+          NodeQueries.ask(session, question(Instant.ofEpochMilli(until)), List.of(node)).getFirst();
       if (next.content().isEmpty()) {
         gaps.add(new Timeline.Gap(node, "its older events are missing: " + next.reason()));
         return;
@@ -107,7 +108,7 @@ final class NodeJournals {
     }
   }
 
-  private void withoutCluster(Inquiry.Answer answer) throws AdminException {
+  private void withoutCluster(NodeQueries.Answer answer) throws AdminException {
     String node = answer.node();
     String self = session.configuration().node().value();
     if (NodeName.same(node, self) && !session.actsForAnother()) {
@@ -152,7 +153,7 @@ final class NodeJournals {
     gaps.add(new Timeline.Gap(node, "its older events are left out, since they exceed --max-size"));
   }
 
-  /** Adds the newest entries that fit. Returns the room that is left; negative if any did not. */
+  /** Adds the newest entries that fit. Returns the remaining space; negative on overflow. */
   private long add(Element journal, long room) {
     long left = room;
     List<JournalEntry> fitting = new ArrayList<>();

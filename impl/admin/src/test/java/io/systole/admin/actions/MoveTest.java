@@ -9,7 +9,7 @@ import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Action;
 import io.systole.admin.cib.Running;
 import io.systole.admin.edits.DeleteResources;
-import io.systole.admin.plan.Course;
+import io.systole.admin.plan.TransitionSequence;
 import io.systole.cib.edit.CibEdit;
 import io.systole.scheduler.state.Origin;
 import io.systole.testing.cibs.ShortXml;
@@ -40,9 +40,11 @@ final class MoveTest {
     cluster.apply(ResourceControl.moveAway("a", term(text)));
     long end = now.getEpochSecond() + seconds;
     assertEquals(
-        List.of("n2"), Running.places(Course.of(cluster.root(), end - 1, Origin.LIVE).rest(), "a"));
+        List.of("n2"),
+        Running.places(TransitionSequence.of(cluster.root(), end - 1, Origin.LIVE).rest(), "a"));
     assertEquals(
-        List.of("n1"), Running.places(Course.of(cluster.root(), end + 1, Origin.LIVE).rest(), "a"));
+        List.of("n1"),
+        Running.places(TransitionSequence.of(cluster.root(), end + 1, Origin.LIVE).rest(), "a"));
   }
 
   @ParameterizedTest
@@ -71,7 +73,8 @@ final class MoveTest {
         SimulatedCluster.running("<group id='g'><p id='a'/><p id='b'/></group>");
     assertEquals(List.of("n1"), Running.places(cluster.state(), "b"));
     Action<?> delete =
-        new StopFirst(new DeleteResources(ImmutableList.of("a")), false, SimulatedCluster.LIMIT);
+        new EditAfterStop(
+            new DeleteResources(ImmutableList.of("a")), false, SimulatedCluster.LIMIT);
     cluster.apply(
         new Batch(
             List.of(ResourceControl.moveAway("g", term("1h")), delete), SimulatedCluster.LIMIT));
@@ -102,7 +105,8 @@ final class MoveTest {
         }.atRest();
     Element before = cluster.configured();
     Action<?> delete =
-        new StopFirst(new DeleteResources(ImmutableList.of("a")), false, SimulatedCluster.LIMIT);
+        new EditAfterStop(
+            new DeleteResources(ImmutableList.of("a")), false, SimulatedCluster.LIMIT);
     Batch batch =
         new Batch(
             List.of(ResourceControl.moveAway("g", term("1h")), delete), SimulatedCluster.LIMIT);

@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.actions.StopFirst;
+import io.systole.admin.actions.EditAfterStop;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.edits.SetOptions;
 import org.junit.jupiter.api.Test;
@@ -65,7 +65,7 @@ final class VerificationTest {
     cluster.apply(options("stonith-enabled=true"));
     cluster.refuses(delete("pdu"), "--force accepts it");
     assertThrows(AdminException.class, () -> cluster.preview(delete("pdu")));
-    cluster.apply(new StopFirst(delete("pdu").edit(), true, LIMIT));
+    cluster.apply(new EditAfterStop(delete("pdu").edit(), true, LIMIT));
     cluster.noted("no fence device");
     cluster.apply(options("stonith-enabled=false"));
     cluster.refuses(options("stonith-enabled=true"), "no fence device");

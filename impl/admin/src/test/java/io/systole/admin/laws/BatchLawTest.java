@@ -12,7 +12,7 @@ import io.systole.admin.actions.Batch;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Preview;
-import io.systole.admin.change.Rights;
+import io.systole.admin.change.RightsForecast;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
@@ -84,14 +84,14 @@ final class BatchLawTest {
 
   @Test
   void anActionIsForeseenAsRefusedOnlyIfItIs() throws Exception {
-    Multiset<Rights.Answer> seen = TreeMultiset.create();
+    Multiset<RightsForecast.Answer> seen = TreeMultiset.create();
     for (Subject subject : Subject.drawn(CIBS / 2).toList()) {
-      Rights rights = Rights.of(subject.cib(), "alice").orElseThrow();
+      RightsForecast rights = RightsForecast.of(subject.cib(), "alice").orElseThrow();
       for (Deed deed : subject.deeds().all()) {
         SimulatedCluster cluster = new LawCluster(subject.cib(), subject.cib()).asAlice();
-        Rights.Answer answer = rights.to(cluster, deed.action());
+        RightsForecast.Answer answer = rights.to(cluster, deed.action());
         seen.add(answer);
-        if (answer == Rights.Answer.REFUSED) {
+        if (answer == RightsForecast.Answer.REFUSED) {
           assertThrows(
               AdminException.class,
               () -> cluster.preview(deed.action()),

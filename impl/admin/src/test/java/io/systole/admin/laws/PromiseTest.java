@@ -17,8 +17,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.actions.Cleanup;
+import io.systole.admin.actions.EditAfterStop;
 import io.systole.admin.actions.ResourceControl;
-import io.systole.admin.actions.StopFirst;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.edits.CreateResource;
 import io.systole.admin.edits.Draft;
@@ -102,7 +102,7 @@ final class PromiseTest {
       if (restricted) {
         cluster.asAlice();
       }
-      cluster.refuses(new StopFirst(delete("a").edit(), true, LIMIT), "resource cleanup a");
+      cluster.refuses(new EditAfterStop(delete("a").edit(), true, LIMIT), "resource cleanup a");
       cluster.refuses(file(ShortXml.cib("", lists)).forced(), "resource cleanup a");
       cluster.apply(Cleanup.of("a", Optional.empty()));
       cluster.apply(delete("a"));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class MetricsTest {
-  private final Exposition out = new Exposition();
+  private final SampleCollector out = new SampleCollector();
 
   @Test
   void aFailoverIsCountedByPhases() throws Exception {

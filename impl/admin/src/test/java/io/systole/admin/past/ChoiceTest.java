@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.snapshots.Kept;
+import io.systole.admin.snapshots.SnapshotEntry;
 import io.systole.node.snapshots.Series;
 import io.systole.node.snapshots.Snapshot;
 import io.systole.node.snapshots.SnapshotName;
@@ -50,11 +50,14 @@ final class ChoiceTest {
     "c false c; a true a b c; a true a b, ''"
   })
   void aNodeIsCutOffIfOthersWentOnWithoutIt(String states, String cutOff) {
-    List<Kept> all = Splitter.on(';').splitToStream(states).map(ChoiceTest::state).toList();
-    assertEquals(WORDS.splitToList(cutOff), LookBack.cutOff(all).stream().map(Kept::node).toList());
+    List<SnapshotEntry> all =
+        Splitter.on(';').splitToStream(states).map(ChoiceTest::state).toList();
+    assertEquals(
+        WORDS.splitToList(cutOff),
+        PastSnapshot.cutOff(all).stream().map(SnapshotEntry::node).toList());
   }
 
-  private static Kept plan(String text) {
+  private static SnapshotEntry plan(String text) {
     List<String> words = WORDS.splitToList(text);
     ImmutableList<Snapshot.Decision> decisions =
         words.stream()
@@ -62,13 +65,13 @@ final class ChoiceTest {
             .map(goal -> new Snapshot.Decision("", ImmutableList.of(), goal.replace("-", "")))
             .collect(toImmutableList());
     long millis = Duration.ofMinutes(Long.parseLong(words.getFirst())).toMillis();
-    return new Kept(
+    return new SnapshotEntry(
         "a", new SnapshotName(Series.INPUT, 1, millis, 1), summary(true, List.of(), decisions));
   }
 
-  private static Kept state(String text) {
+  private static SnapshotEntry state(String text) {
     List<String> words = WORDS.splitToList(text);
-    return new Kept(
+    return new SnapshotEntry(
         words.getFirst(),
         new SnapshotName(Series.STATE, 1, 1, 1),
         summary(words.get(1).equals("true"), words.subList(2, words.size()), ImmutableList.of()));

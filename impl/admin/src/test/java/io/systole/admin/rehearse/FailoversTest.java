@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.Caller;
 import io.systole.admin.access.Session;
+import io.systole.admin.failover.EngineFacts;
 import io.systole.admin.failover.Failover;
-import io.systole.admin.failover.Surroundings;
 import io.systole.testing.LoneNode;
 import io.systole.testing.cibs.TableCib;
 import io.systole.xml.Element;
@@ -39,7 +39,7 @@ final class FailoversTest {
           cannot fail over from n1: n1 cannot be fenced, because d has failed | [s]<primitive id='d' class='stonith' type='x'/> | s@n1 d@n2 | option stonith-enabled=true & n2 fence-test-failed-d=9
           """)
   void theForecastIs(String text, String resources, String history, String additions) {
-    assertEquals(text, first(TableCib.of(resources, history, additions), Surroundings.USUAL));
+    assertEquals(text, first(TableCib.of(resources, history, additions), EngineFacts.USUAL));
   }
 
   @Test
@@ -48,14 +48,14 @@ final class FailoversTest {
         "cannot fail over from n1: there is no quorum",
         first(
             TableCib.of("[s]", "s@n1", "&"),
-            new Surroundings(0, Optional.of(ImmutableList.of("n1")))));
+            new EngineFacts(0, Optional.of(ImmutableList.of("n1")))));
   }
 
   @Test
   void theCibManagerKeepsAnAnswerFromTheFirstQuestionOn(@TempDir Path folder) throws Exception {
     try (LoneNode node = LoneNode.start(folder);
         Session session = new Session(node.file(), new Caller("test", _ -> "", false, _ -> {}))) {
-      Failovers.Losses question = new Failovers.Losses(Surroundings.USUAL);
+      Failovers.Losses question = new Failovers.Losses(EngineFacts.USUAL);
       var access = session.cib();
       assertEquals(Optional.empty(), access.keptAnswer(question));
       assertTimeoutPreemptively(
@@ -69,7 +69,7 @@ final class FailoversTest {
     }
   }
 
-  private static String first(Element cib, Surroundings surroundings) {
+  private static String first(Element cib, EngineFacts surroundings) {
     return Failovers.of(cib, 0, surroundings).services().stream()
         .map(Failover::text)
         .findFirst()

@@ -2,15 +2,15 @@ package io.systole.admin.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.admin.shell.Inquiry;
+import io.systole.admin.shell.NodeQueries;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class WatchTest {
-  private static final Inquiry.Answer SILENT =
-      new Inquiry.Answer("n3", Optional.empty(), "it is old", 0);
+  private static final NodeQueries.Answer SILENT =
+      new NodeQueries.Answer("n3", Optional.empty(), "it is old", 0);
 
   @Test
   void eachInstanceHasItsSentence() {
@@ -29,12 +29,12 @@ final class WatchTest {
     assertEquals(List.of("db is not watched: n3 has not answered: it is old"), sentences(SILENT));
   }
 
-  private static Inquiry.Answer answer(String node, String resource, String subject) {
+  private static NodeQueries.Answer answer(String node, String resource, String subject) {
     Element watch = Element.of("watch", "node", node, "rsc", resource, "subject", subject);
-    return new Inquiry.Answer(node, Optional.of(Element.of("watch-list").plus(watch)), "", 0);
+    return new NodeQueries.Answer(node, Optional.of(Element.of("watch-list").plus(watch)), "", 0);
   }
 
-  private static List<String> sentences(Inquiry.Answer... answers) {
+  private static List<String> sentences(NodeQueries.Answer... answers) {
     return Watch.among(List.of(answers), "db").map(Watch::sentence).toList();
   }
 }

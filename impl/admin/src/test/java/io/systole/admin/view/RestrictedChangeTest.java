@@ -14,8 +14,8 @@ import io.systole.admin.change.Changes;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Preview;
 import io.systole.admin.json.RecordJson;
-import io.systole.admin.plan.Course;
 import io.systole.admin.plan.Step;
+import io.systole.admin.plan.TransitionSequence;
 import io.systole.scheduler.state.Origin;
 import io.systole.testing.AclNode;
 import io.systole.testing.LoneNode;
@@ -45,7 +45,7 @@ class RestrictedChangeTest {
           <modify section='' create='true'><cib have-quorum='1'><status><node_state id='1' uname='n1' in_ccm='true'
             crmd='online' join='member' expected='member'/></status></cib></modify></change>
         """);
-    Element settled = Course.of(node.ask("<query/>"), 0, Origin.LIVE).rest().cib();
+    Element settled = TransitionSequence.of(node.ask("<query/>"), 0, Origin.LIVE).rest().cib();
     node.ask(
         "<change><replace section='status'>"
             + Xml.write(settled.child("status").orElseThrow())

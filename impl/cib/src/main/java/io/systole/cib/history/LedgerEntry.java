@@ -51,10 +51,6 @@ public record LedgerEntry(
       NodeName node,
       NodeName performer) {
 
-    public boolean is(String name) {
-      return operation.equals(name);
-    }
-
     public Task task() {
       return Task.of(operation);
     }

@@ -1,8 +1,8 @@
 package io.systole.conformance.binding;
 
 import io.systole.cib.history.Claim;
+import io.systole.cib.history.ObservedRole;
 import io.systole.cib.history.RefusedOrder;
-import io.systole.cib.history.Sighting;
 import io.systole.cib.resources.Allowances;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
@@ -36,7 +36,7 @@ record ClaimValues(Function<NodeName, Tla> nodes) {
         "arrival", Tla.of(claim.arrival().name()));
   }
 
-  Tla of(Sighting sighting) {
+  Tla of(ObservedRole sighting) {
     return Tla.record(
         "resource", id(sighting.resource()),
         "node", nodes.apply(sighting.node()),

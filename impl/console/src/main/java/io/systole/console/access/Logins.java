@@ -25,8 +25,8 @@ public final class Logins {
   private final Optional<RemoteAccounts> accounts;
   private final Optional<Tokens> tokens;
   private final LoginThrottle rules;
-  private final Grants links;
-  private final Grants sessions;
+  private final ExpiringKeys links;
+  private final ExpiringKeys sessions;
   private final CountDownLatch first = new CountDownLatch(1);
 
   /** Allows one password check at a time: its hash takes a processor for some 100 ms. */
@@ -44,8 +44,8 @@ public final class Logins {
     this.accounts = accounts;
     this.tokens = tokens;
     rules = new LoginThrottle(nanoClock);
-    links = new Grants(nanoClock, Limits.LINK, Limits.LINK);
-    sessions = new Grants(nanoClock, Limits.IDLE_SESSION, Limits.LONGEST_SESSION);
+    links = new ExpiringKeys(nanoClock, Limits.LINK, Limits.LINK);
+    sessions = new ExpiringKeys(nanoClock, Limits.IDLE_SESSION, Limits.LONGEST_SESSION);
   }
 
   /** Makes a login link for a user of this machine, and returns the link's key. */

@@ -6,7 +6,7 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Preview;
-import io.systole.admin.change.Unchecked;
+import io.systole.admin.change.WithoutAgentCheck;
 import io.systole.console.web.Edit;
 import io.systole.console.web.Request;
 import java.time.Instant;
@@ -57,7 +57,7 @@ public record Proposal(Action<?> action, String command, boolean hasSecret) {
             ? Optional.of(Preview.basisWithoutSecrets(request.session().cib().query("")))
             : Optional.empty();
     // Agents run as root, so the values of a read-only token are not passed to an agent.
-    Action<?> previewed = request.isReadOnly() ? new Unchecked<>(action) : action;
+    Action<?> previewed = request.isReadOnly() ? new WithoutAgentCheck<>(action) : action;
     Preview preview =
         Changes.preview(request.session(), previewed, Instant.now()).preview().orElseThrow();
     return new ActionType.Previewed(

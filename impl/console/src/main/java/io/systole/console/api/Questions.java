@@ -18,8 +18,8 @@ import io.systole.admin.listing.FenceLevelList;
 import io.systole.admin.listing.TagList;
 import io.systole.admin.listing.TicketList;
 import io.systole.admin.options.OptionList;
-import io.systole.admin.past.LookBack;
 import io.systole.admin.past.PastReasons;
+import io.systole.admin.past.PastSnapshot;
 import io.systole.admin.past.PastStatus;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.problems.StatusReport;
@@ -236,11 +236,11 @@ final class Questions {
     return new Selection(span, List.of(), List.of(), MAX_JOURNAL_BYTES, false);
   }
 
-  private static LookBack past(Request request) throws AdminException {
+  private static PastSnapshot past(Request request) throws AdminException {
     String time = request.fields().optional("at").orElse("0s");
-    return LookBack.at(
+    return PastSnapshot.at(
         request.session(),
-        LookBack.when(time, ZonedDateTime.now(ZoneId.systemDefault()), List.of(), false));
+        PastSnapshot.when(time, ZonedDateTime.now(ZoneId.systemDefault()), List.of(), false));
   }
 
   private static CheckResults check(Request request) throws AdminException {

@@ -39,7 +39,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
   private final Channel channel;
   private final InetAddress from;
-  private final Function<Incoming, Response> handler;
+  private final Function<IncomingRequest, Response> handler;
   private final Duration patience;
 
   // Only the thread of the event loop uses these two fields.
@@ -47,7 +47,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
   private boolean answering;
 
   HttpConnection(
-      Channel channel, InetAddress from, Function<Incoming, Response> handler, Duration patience) {
+      Channel channel,
+      InetAddress from,
+      Function<IncomingRequest, Response> handler,
+      Duration patience) {
     this.channel = channel;
     this.from = from;
     this.handler = handler;
@@ -72,8 +75,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     for (Map.Entry<String, String> header : request.headers()) {
       headers.merge(Ascii.toLowerCase(header.getKey()), header.getValue(), (a, b) -> a + "; " + b);
     }
-    Incoming incoming =
-        new Incoming(
+    IncomingRequest incoming =
+        new IncomingRequest(
             request.method().name(),
             request.uri(),
             ImmutableMap.copyOf(headers),

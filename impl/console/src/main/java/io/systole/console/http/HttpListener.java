@@ -40,7 +40,8 @@ public final class HttpListener implements AutoCloseable {
   private final Optional<Supplier<SSLContext>> tls;
   private final Duration patience;
   private final Channel channel;
-  private volatile Function<Incoming, Response> handler = _ -> Response.text("").withStatus(503);
+  private volatile Function<IncomingRequest, Response> handler =
+      _ -> Response.text("").withStatus(503);
 
   /** Binds the port. Connections wait until {@link #serve} is called. */
   public HttpListener(
@@ -65,7 +66,7 @@ public final class HttpListener implements AutoCloseable {
   }
 
   /** Begins to accept connections. The handler may block. */
-  public void serve(Function<Incoming, Response> requests) {
+  public void serve(Function<IncomingRequest, Response> requests) {
     handler = requests;
     channel.config().setAutoRead(true);
   }

@@ -58,13 +58,13 @@ final class ActionForm {
       ImmutableSet.of(
           "move", "ban", "create-resource", "update-resource", "add-constraint", "set-options");
 
-  private final Visit visit;
+  private final PageRequest visit;
   private final ActionType type;
 
   /** A setting that a form offers, with its help text, default value and choices. */
   private record Offer(String name, String help, String standard, List<String> choices) {}
 
-  ActionForm(Visit visit, ActionType type) {
+  ActionForm(PageRequest visit, ActionType type) {
     this.visit = visit;
     this.type = type;
   }
@@ -258,7 +258,7 @@ final class ActionForm {
                 AgentDescription.of(
                     visit.session().agentCatalog(), AgentCatalog.nameOf(definition).toString()));
       } catch (AdminException e) {
-        remark = tag("p.notice.tone-warning", Parts.sentence(e.getMessage()));
+        remark = tag("p.notice.tone-warning", Widgets.sentence(e.getMessage()));
       }
     }
     return all(

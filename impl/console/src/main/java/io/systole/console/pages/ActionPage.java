@@ -34,14 +34,14 @@ final class ActionPage {
   private static final String COLLECT = "collect";
   private static final String ALONE = "alone";
 
-  private final Visit visit;
+  private final PageRequest visit;
   private final Request request;
   private final ActionType type;
   private final ActionForm form;
   private final ChangeCards cards;
   private final List<Edit> collected;
 
-  ActionPage(Visit visit) throws AdminException {
+  ActionPage(PageRequest visit) throws AdminException {
     this.visit = visit;
     request = visit.request();
     type = Actions.named(request.segment("name"));
@@ -73,11 +73,11 @@ final class ActionPage {
     return Page.fixed(
         type.summary(),
         all(
-            Parts.answer(
+            Widgets.answer(
                 Tone.NEUTRAL,
                 type.summary() + subject().map(name -> ": " + name).orElse(""),
                 "Nothing changes until you apply it.",
-                Parts.button(back(), "Cancel")),
+                Widgets.button(back(), "Cancel")),
             tag(
                 "form.steps",
                 attr("id", "action"),
@@ -96,11 +96,12 @@ final class ActionPage {
    * The visit as it would be after the collected edits. If they no longer apply, they are ignored
    * here; the preview and the page of collected edits show the reason.
    */
-  private Visit afterCollected() {
+  private PageRequest afterCollected() {
     try {
       return collected.isEmpty()
           ? visit
-          : new Visit(request, visit.fields(), Situation.ofCopy(sum(collected)), visit.read());
+          : new PageRequest(
+              request, visit.fields(), ClusterFacts.ofCopy(sum(collected)), visit.read());
     } catch (AdminException e) {
       return visit;
     }
@@ -181,13 +182,15 @@ final class ActionPage {
   }
 
   private Html scope(boolean together, Optional<AdminException> obstacle) {
-    String edits = Parts.count(collected.size(), "collected edit");
+    String edits = Widgets.count(collected.size(), "collected edit");
     return together
         ? cards.notice(Tone.CHANGING, "This preview includes your " + edits, "")
         : cards.notice(
             Tone.WARNING,
             "This preview leaves out your " + edits,
-            obstacle.map(e -> "It cannot join them: " + Parts.sentence(e.getMessage())).orElse(""));
+            obstacle
+                .map(e -> "It cannot join them: " + Widgets.sentence(e.getMessage()))
+                .orElse(""));
   }
 
   private Optional<AdminException> obstacleToCollecting(Edit edit) {

@@ -32,9 +32,9 @@ final class ChangeCards {
   /** The digests' key. It stays in this process, so no digest confirms a guessed secret. */
   private static final byte[] KEY = UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8);
 
-  private final Visit visit;
+  private final PageRequest visit;
 
-  ChangeCards(Visit visit) {
+  ChangeCards(PageRequest visit) {
     this.visit = visit;
   }
 
@@ -64,21 +64,22 @@ final class ChangeCards {
         warnings(preview.notes()),
         when(
             !preview.steps().isEmpty(),
-            Parts.card("Steps", Parts.rows(preview.steps(), "", step -> tag("p", step)))),
+            Widgets.card("Steps", Widgets.rows(preview.steps(), "", step -> tag("p", step)))),
         tag(
             "div.columns",
-            Parts.card("Difference", ConfigurationPage.difference(preview.difference())),
-            Parts.cardWith(
+            Widgets.card("Difference", ConfigurationPage.difference(preview.difference())),
+            Widgets.cardWith(
                 "Plan",
                 when(
                     interruptions > 0,
-                    Parts.state(Tone.WARNING, Parts.count(interruptions, "interruption"))),
-                Words.steps(preview.plan().caused(), "The change causes no step of the cluster."))),
+                    Widgets.state(Tone.WARNING, Widgets.count(interruptions, "interruption"))),
+                StateLabels.steps(
+                    preview.plan().caused(), "The change causes no step of the cluster."))),
         Inputs.hidden(ActionType.BASIS, preview.basis()));
   }
 
   static Html command(String command) {
-    return Parts.card(
+    return Widgets.card(
         "The same on the command line",
         tag("div.body", tag("pre", attr("id", "command"), command)));
   }
@@ -88,7 +89,7 @@ final class ChangeCards {
     String obstacle =
         !visit.isLive()
             ? "This console shows a saved CIB and does not change it."
-            : visit.request().isReadOnly() ? Destinations.READ_ONLY : "";
+            : visit.request().isReadOnly() ? LinkChecker.READ_ONLY : "";
     return tag(
         "div.buttons",
         attr("id", "apply"),
@@ -114,7 +115,7 @@ final class ChangeCards {
     return tag(
         "p.notice." + tone.styleClass(),
         attr("role", tone == Tone.DOWN ? "alert" : "status"),
-        tag("strong", Parts.sentence(withoutSecrets(problem))),
+        tag("strong", Widgets.sentence(withoutSecrets(problem))),
         " ",
         withoutSecrets(remedy));
   }
@@ -123,7 +124,7 @@ final class ChangeCards {
     return Page.fixed(
         "Applied",
         all(
-            Parts.answer(
+            Widgets.answer(
                 Tone.GOOD,
                 "The cluster has accepted the change.",
                 "The overview shows its progress.",

@@ -24,11 +24,11 @@ final class CollectedPage {
   private static final String DISCARD = "discard";
   private static final String REMOVE = "remove-";
 
-  private final Visit visit;
+  private final PageRequest visit;
   private final Request request;
   private final ChangeCards cards;
 
-  CollectedPage(Visit visit) {
+  CollectedPage(PageRequest visit) {
     this.visit = visit;
     request = visit.request();
     cards = new ChangeCards(visit);
@@ -74,7 +74,7 @@ final class CollectedPage {
             "a.state.tone-warning",
             attr("id", "collected"),
             attr("href", PATH),
-            Parts.count(edits, "collected edit"),
+            Widgets.count(edits, "collected edit"),
             ", not applied"));
   }
 
@@ -82,19 +82,19 @@ final class CollectedPage {
     List<Edit> edits = request.collected();
     Html further =
         all(
-            Parts.button(Links.action("create-resource"), "Create resource"),
+            Widgets.button(Links.action("create-resource"), "Create resource"),
             Stream.of("location", "colocation", "order")
                 .map(kind ->
-                    Parts.button(Links.action("add-constraint", "type", kind), "Add ", kind)),
-            Parts.button("/configuration", "Other edits"));
+                    Widgets.button(Links.action("add-constraint", "type", kind), "Add ", kind)),
+            Widgets.button("/configuration", "Other edits"));
     return Page.fixed(
         "Collected edits",
         all(
-            Parts.answer(
+            Widgets.answer(
                 Tone.NEUTRAL,
                 edits.isEmpty()
                     ? "No edit is collected."
-                    : Parts.count(edits.size(), "edit")
+                    : Widgets.count(edits.size(), "edit")
                         + (edits.size() == 1 ? " is" : " are")
                         + " collected.",
                 edits.isEmpty()
@@ -119,9 +119,9 @@ final class CollectedPage {
   }
 
   private Html list(List<Edit> edits) {
-    return Parts.card(
+    return Widgets.card(
         "Edits",
-        Parts.rows(
+        Widgets.rows(
             IntStream.range(0, edits.size()).boxed().toList(),
             "",
             at ->

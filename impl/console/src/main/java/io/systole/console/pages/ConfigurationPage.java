@@ -29,12 +29,12 @@ import java.util.stream.Stream;
 final class ConfigurationPage {
   private static final int MAX_HISTORY = 20;
 
-  private final Visit visit;
-  private final Situation now;
+  private final PageRequest visit;
+  private final ClusterFacts now;
   private final Element cib;
   private final Filter filter;
 
-  ConfigurationPage(Visit visit) {
+  ConfigurationPage(PageRequest visit) {
     this.visit = visit;
     now = visit.now();
     cib = now.configuration();
@@ -54,12 +54,12 @@ final class ConfigurationPage {
     return Page.live(
         "Configuration",
         all(
-            Parts.answer(
+            Widgets.answer(
                 Tone.NEUTRAL,
                 "The configuration has "
-                    + Parts.count(resources.size(), "resource")
+                    + Widgets.count(resources.size(), "resource")
                     + " and "
-                    + Parts.count(constraints.size(), "constraint")
+                    + Widgets.count(constraints.size(), "constraint")
                     + ".",
                 cib.has("epoch")
                     ? "Version "
@@ -72,8 +72,8 @@ final class ConfigurationPage {
                 filter.form("Filter by name or agent")),
             resources(resources),
             constraints(constraints),
-            new SiteCards(visit).cards(),
-            tag("div.columns", options(), Parts.card("History", visit.later("/parts/history")))));
+            new ConfigurationCards(visit).cards(),
+            tag("div.columns", options(), Widgets.card("History", visit.later("/parts/history")))));
   }
 
   private Html resources(List<ClusterStatus.Resource> resources) {
@@ -81,23 +81,23 @@ final class ConfigurationPage {
     now.status()
         .resources()
         .forEach(top -> top.primitives().forEach(one -> tops.put(one.id(), top.id())));
-    return Parts.cardWith(
+    return Widgets.cardWith(
         "Resources",
         tag(
             "div.buttons",
-            Parts.button(Links.action("cleanup"), "Clean up all"),
-            Parts.button(Links.action("create-resource"), "Create resource")),
+            Widgets.button(Links.action("cleanup"), "Clean up all"),
+            Widgets.button(Links.action("create-resource"), "Create resource")),
         filter.table(
             "Resources",
             List.of("Resource", "Agent", "Part of", ""),
             resources.stream().filter(one -> filter.accepts(one.id(), one.agent())).toList(),
             one ->
-                Parts.row(
-                    Parts.serviceLink(one.id()),
+                Widgets.row(
+                    Widgets.serviceLink(one.id()),
                     tag("code", one.agent()),
                     Optional.ofNullable(tops.get(one.id()))
                         .filter(top -> !top.equals(one.id()))
-                        .map(Parts::serviceLink),
+                        .map(Widgets::serviceLink),
                     tag(
                         "div.buttons",
                         labelled(Links.onResource("update-resource", one.id()), "Edit", one.id()),
@@ -106,19 +106,19 @@ final class ConfigurationPage {
   }
 
   private Html constraints(List<ConstraintList.Constraint> constraints) {
-    return Parts.cardWith(
+    return Widgets.cardWith(
         "Constraints",
         tag(
             "div.buttons",
             Stream.of("location", "colocation", "order")
                 .map(kind ->
-                    Parts.button(Links.action("add-constraint", "type", kind), "Add ", kind))),
+                    Widgets.button(Links.action("add-constraint", "type", kind), "Add ", kind))),
         filter.table(
             "Constraints",
             List.of("Constraint", "Meaning", ""),
             constraints.stream().filter(one -> filter.accepts(one.id(), one.text())).toList(),
             one ->
-                Parts.row(
+                Widgets.row(
                     tag("a.name", attr("href", Links.element(one.id())), one.id()),
                     one.text(),
                     tag(
@@ -144,36 +144,36 @@ final class ConfigurationPage {
       String prefix = scope == SetOptions.Scope.CLUSTER ? "" : scope.section() + " ";
       settings
           .ofSection(scope.section(), scope.kind())
-          .forEach(one -> values.add(Parts.setting(prefix, one)));
+          .forEach(one -> values.add(Widgets.setting(prefix, one)));
     }
-    return Parts.cardWith(
+    return Widgets.cardWith(
         "Options",
         tag(
             "div.buttons",
-            Parts.button(Links.action("set-options"), "Edit options"),
-            Parts.button(
+            Widgets.button(Links.action("set-options"), "Edit options"),
+            Widgets.button(
                 Links.action("set-options", "scope", "resource-defaults"), "Edit defaults"),
             when(
                 !now.status().maintenanceMode(),
-                Parts.button(Links.clusterMaintenance(true), "Maintenance"))),
-        Parts.facts(values, "All options have their defaults."));
+                Widgets.button(Links.clusterMaintenance(true), "Maintenance"))),
+        Widgets.facts(values, "All options have their defaults."));
   }
 
   static Html history(Session session) throws AdminException {
-    return Parts.rows(
+    return Widgets.rows(
         ConfigurationLog.of(session).entries().stream().limit(MAX_HISTORY).toList(),
         "This node has no history.",
         entry ->
             all(
                 tag(
                     "div",
-                    Parts.link(
+                    Widgets.link(
                         Links.with("/configuration", "revision", Long.toString(entry.number())),
                         entry.version()),
                     " ",
                     author(entry),
                     entry.summary().map(summary -> tag("div.quiet", summary))),
-                tag("span.quiet", Parts.time(entry.time()))));
+                tag("span.quiet", Widgets.time(entry.time()))));
   }
 
   private static String author(ConfigurationLog.Entry entry) {
@@ -194,7 +194,7 @@ final class ConfigurationPage {
         ConfigurationLog.of(visit.session())
             .before(entry.number())
             .map(one -> Long.toString(one.number()));
-    Html difference = Parts.empty("The history has no earlier version.");
+    Html difference = Widgets.empty("The history has no earlier version.");
     if (earlier.isPresent()) {
       difference =
           difference(
@@ -202,25 +202,26 @@ final class ConfigurationPage {
                   ConfigurationLog.revision(visit.session(), earlier.get()).cib(), revision.cib()));
     }
     return all(
-        Parts.answer(
+        Widgets.answer(
             Tone.NEUTRAL,
             "Version " + entry.version() + " " + author(entry) + ".",
-            Parts.time(entry.time()),
+            Widgets.time(entry.time()),
             all(
                 earlier.map(_ ->
-                    Parts.button(
+                    Widgets.button(
                         Links.action("revert", "number", number, "only", "true"),
                         "Take back this change")),
                 earlier.map(one ->
-                    Parts.button(
+                    Widgets.button(
                         Links.action("revert", "number", one), "Revert to the version before")),
-                Parts.button(Links.action("revert", "number", number), "Revert to this version"))),
-        Parts.card("Difference", difference));
+                Widgets.button(
+                    Links.action("revert", "number", number), "Revert to this version"))),
+        Widgets.card("Difference", difference));
   }
 
   static Html difference(ConfigurationDiff difference) {
     return difference.isEmpty()
-        ? Parts.empty("The configuration stays as it is.")
+        ? Widgets.empty("The configuration stays as it is.")
         : tag(
             "div.body",
             tag(
@@ -249,7 +250,7 @@ final class ConfigurationPage {
             .filter(one -> one.id().equals(whole.id()))
             .findFirst();
     return all(
-        Parts.answer(
+        Widgets.answer(
             Tone.NEUTRAL,
             constraint
                     .map(one -> one.id() + " is a constraint: " + one.text())
@@ -258,8 +259,9 @@ final class ConfigurationPage {
             "",
             all(
                 constraint.map(one ->
-                    Parts.button(
+                    Widgets.button(
                         Links.action("delete-constraint", "constraint", one.id()), "Delete")))),
-        Parts.card("Definition", tag("div.body", tag("pre", now.redacted(Xml.writeBare(whole))))));
+        Widgets.card(
+            "Definition", tag("div.body", tag("pre", now.redacted(Xml.writeBare(whole))))));
   }
 }

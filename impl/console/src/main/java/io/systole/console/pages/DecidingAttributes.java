@@ -27,7 +27,7 @@ final class DecidingAttributes {
    * @param primitives the ids of the service's primitives
    */
   static Html card(
-      Situation now, List<ConstraintList.Constraint> constraints, List<String> primitives) {
+      ClusterFacts now, List<ConstraintList.Constraint> constraints, List<String> primitives) {
     List<Node> nodes = now.cluster().nodes().stream().filter(node -> !node.isReplica()).toList();
     Stream<String> kept =
         nodes.stream()
@@ -41,25 +41,26 @@ final class DecidingAttributes {
         Stream.concat(read(now, constraints), kept).distinct().limit(MAX_NAMES).toList();
     return when(
         !names.isEmpty(),
-        Parts.card(
+        Widgets.card(
             "Node attributes",
-            Parts.folded(
+            Widgets.folded(
                 nodes,
                 OPEN_ROWS,
                 "node",
                 some ->
-                    Parts.table(
+                    Widgets.table(
                         "Node attributes",
                         Stream.concat(Stream.of("Node"), names.stream()).toList(),
                         some.stream()
                             .map(node ->
                                 tag(
                                     "tr",
-                                    tag("td", Parts.nodeLink(node.name())),
+                                    tag("td", Widgets.nodeLink(node.name())),
                                     names.stream().map(name -> tag("td", value(node, name)))))))));
   }
 
-  private static Stream<String> read(Situation now, List<ConstraintList.Constraint> constraints) {
+  private static Stream<String> read(
+      ClusterFacts now, List<ConstraintList.Constraint> constraints) {
     Set<String> ids =
         constraints.stream().map(ConstraintList.Constraint::id).collect(toImmutableSet());
     return now.configuration().at("configuration", "constraints").stream()

@@ -38,7 +38,7 @@ final class Failures {
   private Failures() {}
 
   /** Renders the failures from the CIB, the newest first. */
-  static Html of(Visit visit, List<ClusterStatus.Failure> failures) {
+  static Html of(PageRequest visit, List<ClusterStatus.Failure> failures) {
     List<ClusterStatus.Failure> newest =
         failures.stream()
             .sorted(
@@ -46,7 +46,7 @@ final class Failures {
                         (ClusterStatus.Failure one) -> one.time().orElse(Instant.EPOCH))
                     .reversed())
             .toList();
-    return Parts.rows(
+    return Widgets.rows(
         newest,
         "",
         one ->
@@ -57,13 +57,13 @@ final class Failures {
                     "The ",
                     one.noun(),
                     " of ",
-                    Parts.serviceLink(one.resource()),
+                    Widgets.serviceLink(one.resource()),
                     " failed on ",
-                    Parts.nodeLink(one.node()),
+                    Widgets.nodeLink(one.node()),
                     " ",
-                    Parts.state(Tone.DOWN, one.result()),
+                    Widgets.state(Tone.DOWN, one.result()),
                     " ",
-                    one.time().map(time -> tag("span.quiet", Parts.time(time)))),
+                    one.time().map(time -> tag("span.quiet", Widgets.time(time)))),
                 when(
                     !one.reason().isEmpty(),
                     tag("p", tag("code", visit.now().redacted(one.reason())))),
@@ -124,7 +124,7 @@ final class Failures {
                         "The output of the agent is on "
                             + gap.node()
                             + ", but "
-                            + Parts.sentence(gap.reason()))
+                            + Widgets.sentence(gap.reason()))
                     .orElse("No journal has the output of the agent.")));
   }
 
@@ -139,15 +139,15 @@ final class Failures {
             .toList();
     return when(
         !shown.isEmpty(),
-        Parts.card(
+        Widgets.card(
             "Output of the agents",
-            Parts.rows(
+            Widgets.rows(
                 shown,
                 "",
                 one ->
                     tag(
                         "div.failure",
-                        tag("p", Parts.sentence(EventTexts.brief(one))),
+                        tag("p", Widgets.sentence(EventTexts.brief(one))),
                         output(one)))));
   }
 

@@ -20,7 +20,7 @@ final class Filter {
   private final List<String> words;
   private final long skipped;
 
-  Filter(Visit visit, String path) {
+  Filter(PageRequest visit, String path) {
     this.path = path;
     text = visit.value("filter");
     words = Splitter.on(' ').omitEmptyStrings().splitToList(Ascii.toLowerCase(text));
@@ -52,19 +52,19 @@ final class Filter {
   /** Renders one page of a table, with links to the previous and the next page. */
   <T> Html table(String label, List<String> headings, List<T> items, Function<T, Html> row) {
     if (items.isEmpty()) {
-      return Parts.empty(words.isEmpty() ? "There are none." : "Nothing matches the filter.");
+      return Widgets.empty(words.isEmpty() ? "There are none." : "Nothing matches the filter.");
     }
     long from = skipped < items.size() ? skipped : 0;
     long to = Math.min(from + ROWS, items.size());
     return all(
-        Parts.table(label, headings, items.stream().skip(from).limit(ROWS).map(row)),
+        Widgets.table(label, headings, items.stream().skip(from).limit(ROWS).map(row)),
         when(
             items.size() > ROWS,
             tag(
                 "div.buttons.empty",
                 tag("span", from + 1, " to ", to, " of ", items.size()),
-                when(from > 0, Parts.button(page(Math.max(0, from - ROWS)), "Previous")),
-                when(to < items.size(), Parts.button(page(to), "Next")))));
+                when(from > 0, Widgets.button(page(Math.max(0, from - ROWS)), "Previous")),
+                when(to < items.size(), Widgets.button(page(to), "Next")))));
   }
 
   private String page(long from) {

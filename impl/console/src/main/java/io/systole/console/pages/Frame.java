@@ -41,7 +41,8 @@ final class Frame {
    *
    * @param visit the request with the cluster's state; empty if the CIB cannot be read
    */
-  static Response of(Request request, Optional<Visit> visit, Page page) throws AdminException {
+  static Response of(Request request, Optional<PageRequest> visit, Page page)
+      throws AdminException {
     Optional<Path> file = request.site().cluster().file();
     Optional<NodeConfiguration> node =
         file.isPresent() ? Optional.empty() : Optional.of(request.session().configuration());
@@ -56,8 +57,8 @@ final class Frame {
             quorum(visit),
             visit
                 .filter(known -> known.now().isPartial())
-                .map(_ -> Parts.state(Tone.WARNING, "you see a part of the cluster")),
-            visit.map(known -> tag("span", "read ", Parts.time(known.read()))),
+                .map(_ -> Widgets.state(Tone.WARNING, "you see a part of the cluster")),
+            visit.map(known -> tag("span", "read ", Widgets.time(known.read()))),
             CollectedPage.reminder(request));
     return document(
         page.title(),
@@ -80,9 +81,9 @@ final class Frame {
             main(page)));
   }
 
-  private static Html checked(Optional<Visit> visit, Html... parts) {
+  private static Html checked(Optional<PageRequest> visit, Html... parts) {
     Html whole = all(List.of(parts));
-    return visit.map(known -> Destinations.checked(known, whole)).orElse(whole);
+    return visit.map(known -> LinkChecker.checked(known, whole)).orElse(whole);
   }
 
   /** A page that needs no login. */
@@ -94,12 +95,14 @@ final class Frame {
     return tag("main", attr("id", "main"), attr("tabindex", -1), page.body());
   }
 
-  private static Html quorum(Optional<Visit> visit) {
+  private static Html quorum(Optional<PageRequest> visit) {
     Optional<Boolean> quorate = visit.flatMap(known -> known.now().quorum());
     return quorate
         .map(has ->
-            has ? Parts.state(Tone.GOOD, "with quorum") : Parts.state(Tone.DOWN, "without quorum"))
-        .orElse(Parts.state(Tone.NEUTRAL, "quorum unknown"));
+            has
+                ? Widgets.state(Tone.GOOD, "with quorum")
+                : Widgets.state(Tone.DOWN, "without quorum"))
+        .orElse(Widgets.state(Tone.NEUTRAL, "quorum unknown"));
   }
 
   private static Html brand(String cluster) {
@@ -149,7 +152,7 @@ final class Frame {
     List<Html> others =
         members.stream()
             .filter(name -> !name.equals(self) && HOST.matcher(name).matches())
-            .map(name -> all(" ", Parts.link(address.url(name), name)))
+            .map(name -> all(" ", Widgets.link(address.url(name), name)))
             .toList();
     return tag(
         "div.lost",

@@ -31,11 +31,11 @@ final class IncidentsPage {
   private static final long DEFAULT_HOURS = 24;
   private static final int MAX_EVENTS = 200;
 
-  private final Visit visit;
+  private final PageRequest visit;
   private final Duration span;
   private final Instant end = Instant.now();
 
-  IncidentsPage(Visit visit) {
+  IncidentsPage(PageRequest visit) {
     this.visit = visit;
     span =
         Duration.ofHours(
@@ -45,7 +45,7 @@ final class IncidentsPage {
   }
 
   Page page() throws AdminException {
-    Incidents found = Journals.incidents(visit.session(), span);
+    Incidents found = JournalLists.incidents(visit.session(), span);
     String id = visit.value("id");
     if (id.isEmpty()) {
       return Page.live("Incidents", list(found));
@@ -65,18 +65,18 @@ final class IncidentsPage {
     return all(
         tag(
             "div",
-            Parts.link(
+            Widgets.link(
                 Links.with("/incidents", "id", one.id(), "hours", Long.toString(span.toHours())),
-                Parts.sentence(one.summary())),
+                Widgets.sentence(one.summary())),
             tag(
                 "p.quiet",
-                Parts.time(one.noticed()),
+                Widgets.time(one.noticed()),
                 one.outages().stream().limit(3).map(outage -> " · " + outage(outage)))),
         isOpen(one)
-            ? Parts.state(Tone.DOWN, "open")
+            ? Widgets.state(Tone.DOWN, "open")
             : one.tasks().isEmpty()
-                ? Parts.state(Tone.GOOD, "recovered")
-                : Parts.state(Tone.WARNING, "needs a person"));
+                ? Widgets.state(Tone.GOOD, "recovered")
+                : Widgets.state(Tone.WARNING, "needs a person"));
   }
 
   private static boolean isOpen(Incident one) {
@@ -85,7 +85,7 @@ final class IncidentsPage {
 
   static String outage(Incident.Outage outage) {
     return outage.state() == Incident.State.RESTORED && !outage.unobserved()
-        ? outage.service() + " was down for " + Parts.duration(outage.millis().orElseThrow())
+        ? outage.service() + " was down for " + Widgets.duration(outage.millis().orElseThrow())
         : outage.text();
   }
 
@@ -100,15 +100,15 @@ final class IncidentsPage {
             ? Tone.GOOD
             : incidents.stream().anyMatch(IncidentsPage::isOpen) ? Tone.DOWN : Tone.WARNING;
     return all(
-        Parts.answer(
+        Widgets.answer(
             tone,
-            (incidents.isEmpty() ? "No incident" : Parts.count(incidents.size(), "incident"))
+            (incidents.isEmpty() ? "No incident" : Widgets.count(incidents.size(), "incident"))
                 + " in the last "
                 + spanWords()
                 + ".",
             incidents.stream()
                 .findFirst()
-                .map(one -> "The latest: " + Parts.sentence(one.summary())),
+                .map(one -> "The latest: " + Widgets.sentence(one.summary())),
             all(
                 SPANS.entrySet().stream()
                     .map(one ->
@@ -118,20 +118,20 @@ final class IncidentsPage {
                                 "href", Links.with("/incidents", "hours", one.getKey().toString())),
                             "Last ",
                             one.getValue())),
-                Parts.button(PastPage.PATH, "Look back"))),
+                Widgets.button(PastPage.PATH, "Look back"))),
         found.gaps().stream()
-            .limit(Parts.MAX_ITEMS)
+            .limit(Widgets.MAX_ITEMS)
             .map(gap ->
-                tag("p.notice.tone-warning", gap.node(), ": ", Parts.sentence(gap.reason()))),
+                tag("p.notice.tone-warning", gap.node(), ": ", Widgets.sentence(gap.reason()))),
         when(
             !incidents.isEmpty(),
-            Parts.card("Incidents", Parts.rows(incidents, "", one -> line(one, span)))),
+            Widgets.card("Incidents", Widgets.rows(incidents, "", one -> line(one, span)))),
         strips(incidents));
   }
 
   private Html strips(List<Incident> incidents) throws AdminException {
     TimeSpan shown = new TimeSpan(end.minus(span), end);
-    return new OutageStrips(shown, Journals.recordedSince(visit.session(), shown))
+    return new OutageStrips(shown, JournalLists.recordedSince(visit.session(), shown))
         .card(
             visit.now().states().services().stream()
                 .filter(one -> !one.fenceDevice())
@@ -141,10 +141,10 @@ final class IncidentsPage {
   }
 
   private static Html change(Timeline.Event change) {
-    return Parts.card(
+    return Widgets.card(
         "Change before it",
         all(
-            tag("p", change.text(), " ", tag("span.quiet", Parts.time(change.time()))),
+            tag("p", change.text(), " ", tag("span.quiet", Widgets.time(change.time()))),
             tag("pre", String.join("\n", EventTexts.details(change.facts())))));
   }
 
@@ -152,43 +152,45 @@ final class IncidentsPage {
     Map<String, Timeline.Event> byId = new TreeMap<>();
     one.events().forEach(event -> byId.put(event.id(), event));
     return all(
-        Parts.answer(
+        Widgets.answer(
             isOpen(one) ? Tone.DOWN : one.tasks().isEmpty() ? Tone.GOOD : Tone.WARNING,
-            Parts.sentence(one.summary()),
+            Widgets.sentence(one.summary()),
             all(
-                Parts.time(one.noticed()),
-                one.outages().stream().limit(Parts.MAX_ITEMS).map(outage -> " · " + outage(outage)),
+                Widgets.time(one.noticed()),
+                one.outages().stream()
+                    .limit(Widgets.MAX_ITEMS)
+                    .map(outage -> " · " + outage(outage)),
                 " · ",
                 tag("code", one.id())),
-            Parts.button("/incidents", "All incidents")),
+            Widgets.button("/incidents", "All incidents")),
         when(
             !one.tasks().isEmpty(),
-            Parts.card(
+            Widgets.card(
                 "Still to do",
-                Parts.rows(
+                Widgets.rows(
                     one.tasks(),
                     "",
                     task ->
                         all(
-                            tag("div", Parts.sentence(task.problem())),
+                            tag("div", Widgets.sentence(task.problem())),
                             tag("pre", task.remedy()))))),
         one.change().map(IncidentsPage::change),
         Failures.outputs(one.events()),
-        Parts.card(
+        Widgets.card(
             "Recovery",
             all(
-                Parts.picture("The phases of the recovery", one.chart().svg()),
+                Widgets.picture("The phases of the recovery", one.chart().svg()),
                 one.outages().stream()
                     .filter(outage -> !outage.shares().isEmpty())
-                    .limit(Parts.MAX_ITEMS)
+                    .limit(Widgets.MAX_ITEMS)
                     .map(outage -> tag("p.quiet", outage.service(), ": ", outage.sharesText())))),
         PastPage.plans(one.plans()),
-        Parts.cardWith(
+        Widgets.cardWith(
             "Chain of causes",
             when(
                 one.events().size() > MAX_EVENTS,
                 tag("span.quiet", MAX_EVENTS, " of ", one.events().size(), " events")),
-            Parts.table(
+            Widgets.table(
                 "Events",
                 List.of("After", "Node", "Level", "Event"),
                 one.events().stream()
@@ -197,14 +199,16 @@ final class IncidentsPage {
                         tag(
                             "tr",
                             attr("id", "event-" + event.id()),
-                            Parts.cells(
-                                Parts.duration(
+                            Widgets.cells(
+                                Widgets.duration(
                                     Duration.between(one.noticed(), event.time()).toMillis()),
-                                Parts.nodeLink(event.node()),
-                                Parts.state(Journals.tone(event.level()), Words.of(event.level())),
+                                Widgets.nodeLink(event.node()),
+                                Widgets.state(
+                                    JournalLists.tone(event.level()),
+                                    StateLabels.of(event.level())),
                                 all(
-                                    Journals.text(event),
-                                    Journals.output(event),
+                                    JournalLists.text(event),
+                                    JournalLists.output(event),
                                     event
                                         .cause()
                                         .map(byId::get)
@@ -212,7 +216,7 @@ final class IncidentsPage {
                                             tag(
                                                 "p.quiet",
                                                 "because: ",
-                                                Parts.link(
+                                                Widgets.link(
                                                     "#event-" + Fields.encode(cause.id()),
                                                     EventTexts.brief(cause.facts())))))))))));
   }

@@ -31,14 +31,14 @@ import java.util.TreeMap;
 
 /** The page of a node: its services and health, and the plan if it is drained. */
 final class NodePage {
-  private final Visit visit;
-  private final Situation now;
+  private final PageRequest visit;
+  private final ClusterFacts now;
   private final ClusterState cluster;
   private final Node node;
   private final String name;
   private final ClusterStatus.Node status;
 
-  NodePage(Visit visit, String asked) throws AdminException {
+  NodePage(PageRequest visit, String asked) throws AdminException {
     this.visit = visit;
     now = visit.now();
     cluster = now.cluster();
@@ -55,13 +55,13 @@ final class NodePage {
     Map<String, String> origins = new TreeMap<>();
     now.settings()
         .ofNode(name, SetKind.PARAMETERS)
-        .forEach(one -> origins.put(one.name(), Parts.origin(one)));
+        .forEach(one -> origins.put(one.name(), Widgets.origin(one)));
     List<Html> attributes =
         new TreeMap<>(node.attributes())
             .entrySet().stream()
                 .filter(one -> !one.getKey().startsWith("#") || one.getKey().startsWith("#health"))
                 .map(one ->
-                    Parts.fact(
+                    Widgets.fact(
                         one.getKey(),
                         SecretRule.STANDARD.value(one.getKey(), one.getValue()),
                         origins.getOrDefault(one.getKey(), "")))
@@ -72,42 +72,42 @@ final class NodePage {
             !now.isPartial() && status.online() && status.condition() != Condition.UNCLEAN
                 ? outlook()
                 : absent(),
-            Words.progress(now.progress().onNode(name)),
-            when(!failures.isEmpty(), Parts.card("Failures", Failures.of(visit, failures))),
-            tag("div.columns", services(), Parts.card("Fence devices", fencing())),
+            StateLabels.progress(now.progress().onNode(name)),
+            when(!failures.isEmpty(), Widgets.card("Failures", Failures.of(visit, failures))),
+            tag("div.columns", services(), Widgets.card("Fence devices", fencing())),
             tag(
                 "div.columns",
-                Parts.card("Attributes", Parts.facts(attributes, "It has no attributes.")),
+                Widgets.card("Attributes", Widgets.facts(attributes, "It has no attributes.")),
                 load())));
   }
 
-  static Html devices(Situation now, List<FenceDeviceTest> tests, String ifNone) {
-    return Parts.rows(
+  static Html devices(ClusterFacts now, List<FenceDeviceTest> tests, String ifNone) {
+    return Widgets.rows(
         tests,
         ifNone,
         test ->
             all(
                 tag(
                     "div",
-                    Parts.serviceLink(test.device()),
+                    Widgets.serviceLink(test.device()),
                     tag(
                         "p.quiet",
                         test.failure()
                             .map(last -> tested("No answer to ", last))
                             .or(() -> test.success().map(last -> tested("Tested by ", last)))
                             .orElse(all("Not tested yet")))),
-                now.states().around(test.device()).map(Words::state)));
+                now.states().around(test.device()).map(StateLabels::state)));
   }
 
   private static Html tested(String words, FenceDeviceTest.When last) {
-    return all(words, last.node(), ", ", Parts.time(Instant.ofEpochSecond(last.seconds())));
+    return all(words, last.node(), ", ", Widgets.time(Instant.ofEpochSecond(last.seconds())));
   }
 
   private Html absent() throws AdminException {
-    return Parts.answer(
-        Words.tone(status),
+    return Widgets.answer(
+        StateLabels.tone(status),
         now.hasStatus()
-            ? name + " is " + Words.condition(status) + "."
+            ? name + " is " + StateLabels.condition(status) + "."
             : name + " has no known state.",
         now.redacted(String.join(" ", now.reasons(name).answer())),
         buttons());
@@ -127,16 +127,16 @@ final class NodePage {
     if (visit.isLive()) {
       obstacles.addAll(new Drain(visit.session(), name, Drain.DEFAULT_LIMIT).outlook().obstacles());
     } else if (!drained.down().isEmpty()) {
-      obstacles.add(Parts.names(drained.down()) + " would stop");
+      obstacles.add(Widgets.names(drained.down()) + " would stop");
     }
     List<String> staying = drained.after().activeOn(name);
     if (obstacles.isEmpty() && !staying.isEmpty()) {
-      obstacles.add("the cluster would not move " + Parts.names(staying) + " away");
+      obstacles.add("the cluster would not move " + Widgets.names(staying) + " away");
     }
     List<Step> steps = ServiceStates.of(drained.plan()).steps();
     String health =
         "It is "
-            + Words.condition(status)
+            + StateLabels.condition(status)
             + (now.status().dc().equals(Optional.of(name)) ? " and coordinates the cluster" : "")
             + status.fault().map(fault -> ": " + fault).orElse("")
             + "."
@@ -147,32 +147,32 @@ final class NodePage {
                 .orElse("");
     return all(
         obstacles.isEmpty()
-            ? Parts.answer(
+            ? Widgets.answer(
                 Tone.GOOD,
                 "You can take " + name + " down: no service would stay stopped.",
                 health,
                 buttons())
-            : Parts.answer(
+            : Widgets.answer(
                 Tone.WARNING,
-                "Do not take " + name + " down: " + Parts.sentence(String.join("; ", obstacles)),
+                "Do not take " + name + " down: " + Widgets.sentence(String.join("; ", obstacles)),
                 health,
                 buttons()),
-        Parts.cardWith(
+        Widgets.cardWith(
             "If you drain it",
-            Parts.link(Links.with("/what-if", "lost", name), "What if it loses its power?"),
-            Words.steps(steps, "Nothing has to move.")));
+            Widgets.link(Links.with("/what-if", "lost", name), "What if it loses its power?"),
+            StateLabels.steps(steps, "Nothing has to move.")));
   }
 
   private Html buttons() {
     return all(
         node.standby()
-            ? Parts.button(Links.onNode("unstandby", name), "End standby")
+            ? Widgets.button(Links.onNode("unstandby", name), "End standby")
             : all(
-                Parts.button(Links.onNode("drain", name), "Drain"),
-                Parts.button(Links.onNode("standby", name), "Standby")),
+                Widgets.button(Links.onNode("drain", name), "Drain"),
+                Widgets.button(Links.onNode("standby", name), "Standby")),
         node.maintenance()
-            ? Parts.button(Links.onNode("ready", name), "End maintenance")
-            : Parts.button(Links.onNode("maintenance", name), "Maintenance"),
+            ? Widgets.button(Links.onNode("ready", name), "End maintenance")
+            : Widgets.button(Links.onNode("maintenance", name), "Maintenance"),
         tag("a.button.danger", attr("href", Links.onNode("fence", name)), "Fence"),
         Html.when(
             node.unclean(),
@@ -189,12 +189,12 @@ final class NodePage {
       if (activity != null) {
         here.add(
             all(
-                tag("div", Parts.serviceLink(service.id())),
-                Parts.state(Words.tone(activity), Words.of(activity))));
+                tag("div", Widgets.serviceLink(service.id())),
+                Widgets.state(StateLabels.tone(activity), StateLabels.of(activity))));
       }
     }
-    return Parts.card(
-        "Services", Parts.rows(here, Words.noService(status, now.isPartial()), row -> row));
+    return Widgets.card(
+        "Services", Widgets.rows(here, StateLabels.noService(status, now.isPartial()), row -> row));
   }
 
   private Html fencing() {
@@ -202,7 +202,7 @@ final class NodePage {
     return all(
         when(
             !coverage.possible() && !now.isPartial(),
-            tag("p.empty", Parts.state(Tone.WARNING, "No node can fence it now."))),
+            tag("p.empty", Widgets.state(Tone.WARNING, "No node can fence it now."))),
         devices(
             now,
             now.status().deviceTests().stream()
@@ -214,9 +214,9 @@ final class NodePage {
   }
 
   private Html load() {
-    return Parts.card(
+    return Widgets.card(
         "Utilization",
-        Parts.rows(
+        Widgets.rows(
             NodeLoad.of(node).capacities(),
             "It has no utilization attributes.",
             one ->

@@ -41,35 +41,35 @@ record OutageStrips(TimeSpan span, Instant recorded) {
         Multimaps.index(all, Incident.Outage::service);
     // Another node may have recorded an outage before this node began its journal.
     Instant since = all.stream().map(Incident.Outage::earliest).reduce(recorded, Comparators::min);
-    return Parts.cardWith(
+    return Widgets.cardWith(
         "Outages by service",
         tag(
             "span.quiet",
-            services.size() > Parts.MAX_ITEMS
-                ? Parts.MAX_ITEMS + " of " + services.size() + " services. "
+            services.size() > Widgets.MAX_ITEMS
+                ? Widgets.MAX_ITEMS + " of " + services.size() + " services. "
                 : "",
             "Outages are red.",
-            when(since.isAfter(span.from()), " The records begin ", Parts.time(since), ".")),
+            when(since.isAfter(span.from()), " The records begin ", Widgets.time(since), ".")),
         services.isEmpty()
-            ? Parts.empty("There is no service yet.")
+            ? Widgets.empty("There is no service yet.")
             : tag(
                 "div.strips",
                 services.stream()
                     .sorted(Comparator.comparing(id -> !outages.containsKey(id)))
-                    .limit(Parts.MAX_ITEMS)
+                    .limit(Widgets.MAX_ITEMS)
                     .map(id -> row(id, outages.get(id), since)),
                 axis()));
   }
 
   private Html row(String service, List<Incident.Outage> outages, Instant since) {
     return all(
-        Parts.serviceLink(service),
+        Widgets.serviceLink(service),
         tag(
             "svg.strip",
             attr("viewBox", "0 0 " + UNITS + " 1"),
             attr("preserveAspectRatio", "none"),
             attr("role", "img"),
-            attr("aria-label", Parts.count(outages.size(), "outage")),
+            attr("aria-label", Widgets.count(outages.size(), "outage")),
             bar(
                 "rect.tone-neutral",
                 since,
@@ -90,7 +90,7 @@ record OutageStrips(TimeSpan span, Instant recorded) {
     boolean exact =
         outages.stream().noneMatch(one -> one.unobserved() || one.atMostMillis().isPresent());
     return (exact ? "" : "at most ")
-        + Parts.duration(outages.stream().mapToLong(this::millis).sum());
+        + Widgets.duration(outages.stream().mapToLong(this::millis).sum());
   }
 
   private Html bar(String selector, Instant from, long millis, String title) {

@@ -27,11 +27,11 @@ final class OverviewPage {
   private static final int MAX_TILES = 24;
   private static final int MAX_STEPS = 12;
 
-  private final Visit visit;
-  private final Situation now;
+  private final PageRequest visit;
+  private final ClusterFacts now;
   private final List<Service> services;
 
-  OverviewPage(Visit visit) {
+  OverviewPage(PageRequest visit) {
     this.visit = visit;
     now = visit.now();
     services = now.states().services().stream().filter(one -> !one.fenceDevice()).toList();
@@ -51,13 +51,13 @@ final class OverviewPage {
             cards.of(problems),
             columns ? all(columns(), inactive()) : all(nodes(), table()),
             underWay(),
-            Parts.orReason(() -> cards.failovers(now.failovers(visit.session()))),
+            Widgets.orReason(() -> cards.failovers(now.failovers(visit.session()))),
             tag(
                 "div.columns",
                 fencing(),
-                Parts.cardWith(
+                Widgets.cardWith(
                     "Recent events",
-                    Parts.link("/incidents", "Incidents"),
+                    Widgets.link("/incidents", "Incidents"),
                     visit.later("/parts/events")))));
   }
 
@@ -74,7 +74,7 @@ final class OverviewPage {
             .filter(one -> one.kind() == Problem.Kind.DOWN && one.severity() == alarm.severity())
             .map(Problem::subject)
             .toList();
-    return Optional.of(Parts.names(down) + " are down" + alarm.duration())
+    return Optional.of(Widgets.names(down) + " are down" + alarm.duration())
         .filter(_ -> alarm.kind() == Problem.Kind.DOWN && down.size() > 1);
   }
 
@@ -84,18 +84,18 @@ final class OverviewPage {
         now.hasStatus()
             ? online
                 + " of "
-                + Parts.count(now.status().nodes().size(), "node")
+                + Widgets.count(now.status().nodes().size(), "node")
                 + " online."
                 + (stopped().isEmpty()
                     ? ""
-                    : " Stopped on purpose: " + Parts.names(stopped()) + ".")
+                    : " Stopped on purpose: " + Widgets.names(stopped()) + ".")
             : "The CIB has no status, or your account may not read it.";
     return alarm
         .map(one ->
-            Parts.answer(
+            Widgets.answer(
                 Tone.DOWN,
                 severalDown(one, problems)
-                    .map(Parts::sentence)
+                    .map(Widgets::sentence)
                     .orElseGet(() -> new ProblemCard(now).sentence(one)),
                 detail,
                 Html.NONE))
@@ -103,9 +103,9 @@ final class OverviewPage {
   }
 
   private Html answerAtRest(List<Problem> problems, String detail) {
-    Html create = Parts.button(Links.action("create-resource"), "Create resource");
+    Html create = Widgets.button(Links.action("create-resource"), "Create resource");
     if (services.isEmpty() || !now.hasStatus()) {
-      return Parts.answer(
+      return Widgets.answer(
           Tone.NEUTRAL,
           services.isEmpty() ? "There is no service yet." : "The state of the services is unknown.",
           detail,
@@ -122,25 +122,25 @@ final class OverviewPage {
         running < services.size()
             ? running
                 + " of "
-                + Parts.count(services.size(), "service")
+                + Widgets.count(services.size(), "service")
                 + (running == 1 ? " runs" : " run")
             : running == 1
                 ? services.getFirst().id() + " runs"
                 : "All " + running + " services run";
     if (!partly.isEmpty()) {
-      sentence += ", " + Parts.names(partly) + " only in part";
+      sentence += ", " + Widgets.names(partly) + " only in part";
     }
     return problems.isEmpty()
-        ? Parts.answer(
+        ? Widgets.answer(
             partly.isEmpty() && running > 0 ? Tone.GOOD : Tone.NEUTRAL,
             sentence + ".",
             detail,
             create)
-        : Parts.answer(
+        : Widgets.answer(
             Tone.WARNING,
             sentence
                 + ", but "
-                + Parts.count(problems.size(), "thing")
+                + Widgets.count(problems.size(), "thing")
                 + (problems.size() == 1 ? " needs" : " need")
                 + " attention.",
             detail,
@@ -166,7 +166,7 @@ final class OverviewPage {
     if ((steps.isEmpty() && operations.isEmpty()) || !now.hasStatus()) {
       return Html.NONE;
     }
-    return Parts.card(
+    return Widgets.card(
         "Under way",
         when(
             !steps.isEmpty(),
@@ -175,14 +175,15 @@ final class OverviewPage {
                 steps.stream()
                     // If the list is too long, the steps that interrupt a service are kept first.
                     .sorted(
-                        Comparator.comparing(
-                            step -> steps.size() > MAX_STEPS && Words.tone(step) == Tone.NEUTRAL))
+                        Comparator.comparing(step ->
+                            steps.size() > MAX_STEPS && StateLabels.tone(step) == Tone.NEUTRAL))
                     .limit(MAX_STEPS)
-                    .map(step -> tag("li." + Words.tone(step).styleClass(), Words.step(step))),
+                    .map(step ->
+                        tag("li." + StateLabels.tone(step).styleClass(), StateLabels.step(step))),
                 when(
                     steps.size() > MAX_STEPS,
                     tag("li.tone-neutral", "and ", steps.size() - MAX_STEPS, " more")))),
-        when(!operations.isEmpty(), Parts.rows(operations, "", line -> tag("p", line))));
+        when(!operations.isEmpty(), Widgets.rows(operations, "", line -> tag("p", line))));
   }
 
   private Html columns() {
@@ -198,39 +199,41 @@ final class OverviewPage {
                     .map(activity -> tile(one, node.name(), activity)))
             .toList();
     return tag(
-        "section.node." + Words.tone(node).styleClass(),
+        "section.node." + StateLabels.tone(node).styleClass(),
         attr("id", "node-" + node.name()),
-        tag("header", tag("h2", Parts.nodeLink(node.name())), condition(node)),
+        tag("header", tag("h2", Widgets.nodeLink(node.name())), condition(node)),
         tag(
             "ul",
-            tiles.isEmpty() ? tag("li.quiet", Words.noService(node, now.isPartial())) : tiles));
+            tiles.isEmpty()
+                ? tag("li.quiet", StateLabels.noService(node, now.isPartial()))
+                : tiles));
   }
 
   private Html condition(ClusterStatus.Node node) {
     boolean coordinates = now.status().dc().equals(Optional.of(node.name()));
     return tag(
-        "a.state." + Words.tone(node).styleClass(),
+        "a.state." + StateLabels.tone(node).styleClass(),
         attr("href", Links.node(node.name())),
-        now.hasStatus() ? Words.condition(node) : "unknown",
+        now.hasStatus() ? StateLabels.condition(node) : "unknown",
         coordinates ? ", DC" : "");
   }
 
   private static Html tile(Service service, String node, Activity activity) {
-    Tone tone = Words.tone(activity);
+    Tone tone = StateLabels.tone(activity);
     return tag(
         "li.tile." + tone.styleClass(),
         attr("id", "tile-" + node + "/" + service.id()),
-        Parts.serviceLink(service.id()),
-        Parts.state(tone, activity == Activity.LOST ? "was here" : Words.of(activity)),
+        Widgets.serviceLink(service.id()),
+        Widgets.state(tone, activity == Activity.LOST ? "was here" : StateLabels.of(activity)),
         when(
             !service.kind().equals("primitive"),
             tag(
                 "small",
                 service.kind(),
                 " of ",
-                Parts.names(service.members()),
+                Widgets.names(service.members()),
                 " · ",
-                Words.count(service),
+                StateLabels.count(service),
                 " running")));
   }
 
@@ -238,22 +241,22 @@ final class OverviewPage {
     List<Service> nowhere = services.stream().filter(one -> one.places().isEmpty()).toList();
     return when(
         !nowhere.isEmpty(),
-        Parts.card(
+        Widgets.card(
             "On no node",
-            Parts.rows(
+            Widgets.rows(
                 nowhere,
                 "",
                 one ->
                     all(
-                        tag("div", Parts.serviceLink(one.id())),
-                        Words.state(one),
+                        tag("div", Widgets.serviceLink(one.id())),
+                        StateLabels.state(one),
                         when(
                             one.state() == State.STOPPED,
-                            Parts.button(Links.onResource("start", one.id()), "Start"))))));
+                            Widgets.button(Links.onResource("start", one.id()), "Start"))))));
   }
 
   private Html nodes() {
-    return Parts.card(
+    return Widgets.card(
         "Nodes",
         tag(
             "ul.chips",
@@ -265,9 +268,9 @@ final class OverviewPage {
                           .count();
                   return tag(
                       "li",
-                      Parts.nodeLink(node.name()),
+                      Widgets.nodeLink(node.name()),
                       condition(node),
-                      tag("small.quiet", " ", Parts.count(held, "service")));
+                      tag("small.quiet", " ", Widgets.count(held, "service")));
                 })));
   }
 
@@ -278,14 +281,14 @@ final class OverviewPage {
             .filter(one ->
                 filter.accepts(
                     one.id(),
-                    Words.of(one.state()),
+                    StateLabels.of(one.state()),
                     String.join(" ", one.members()),
                     String.join(" ", one.places().keySet())))
             .sorted(
                 Comparator.comparing((Service one) -> one.state() == State.STOPPED)
                     .thenComparing(Service::state))
             .toList();
-    return Parts.cardWith(
+    return Widgets.cardWith(
         "Services",
         filter.form("Name, node or state"),
         filter.table(
@@ -293,16 +296,16 @@ final class OverviewPage {
             List.of("Service", "State", "Running", "Nodes", "Kind"),
             matching,
             one ->
-                Parts.row(
-                    Parts.serviceLink(one.id()),
-                    Words.state(one),
-                    when(one.state() != State.UNKNOWN, Words.count(one)),
-                    Words.where(one),
+                Widgets.row(
+                    Widgets.serviceLink(one.id()),
+                    StateLabels.state(one),
+                    when(one.state() != State.UNKNOWN, StateLabels.count(one)),
+                    StateLabels.where(one),
                     tag("span.quiet", one.kind()))));
   }
 
   private Html fencing() {
-    return Parts.card(
+    return Widgets.card(
         "Fence devices",
         NodePage.devices(
             now,

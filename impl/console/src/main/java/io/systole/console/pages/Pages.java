@@ -28,7 +28,7 @@ public final class Pages {
   /** Makes the content of a page. */
   @FunctionalInterface
   private interface Content {
-    Page of(Visit visit) throws AdminException;
+    Page of(PageRequest visit) throws AdminException;
   }
 
   private Pages() {}
@@ -70,9 +70,9 @@ public final class Pages {
 
   private static Route.Handler page(Content content) {
     return request -> {
-      Optional<Visit> visit = Optional.empty();
+      Optional<PageRequest> visit = Optional.empty();
       try {
-        visit = Optional.of(Visit.of(request));
+        visit = Optional.of(PageRequest.of(request));
         return Frame.of(request, visit, content.of(visit.get()));
       } catch (AdminException e) {
         return Frame.of(request, visit, refusal(e)).withStatus(Refusal.status(e));
@@ -95,13 +95,13 @@ public final class Pages {
 
   private static Response part(Request request) {
     Html part =
-        Parts.orReason(() ->
-            Destinations.checked(
-                Visit.of(request),
+        Widgets.orReason(() ->
+            LinkChecker.checked(
+                PageRequest.of(request),
                 switch (request.segment("name")) {
-                  case "events" -> Visit.of(request).now().recentEvents(request.session());
+                  case "events" -> PageRequest.of(request).now().recentEvents(request.session());
                   case "outages" ->
-                      Journals.outages(request.session(), request.fields().required("service"));
+                      JournalLists.outages(request.session(), request.fields().required("service"));
                   case "output" -> Failures.output(request.session(), request.fields());
                   case "history" -> ConfigurationPage.history(request.session());
                   case "checks" -> ResiliencePage.checks(request);
@@ -114,16 +114,16 @@ public final class Pages {
   private static Page refusal(AdminException failure) {
     boolean refused = failure.kind() == AdminException.Kind.NOT_ALLOWED;
     boolean absent = Refusal.status(failure) == 503;
-    String problem = Parts.sentence(failure.getMessage());
+    String problem = Widgets.sentence(failure.getMessage());
     return Page.live(
         refused ? "Refused" : "Not available",
-        Parts.answer(
+        Widgets.answer(
             absent ? Tone.DOWN : Tone.WARNING,
             refused
                 ? "You may not see or do this."
                 : absent ? "This node does not answer for the cluster." : problem,
             all(when(refused || absent, problem, " "), failure.remedy()),
-            Parts.button("/", "Overview")));
+            Widgets.button("/", "Overview")));
   }
 
   private static Response login(Request request) throws AdminException {
@@ -142,7 +142,7 @@ public final class Pages {
                 tag(
                     "p.notice.tone-down",
                     attr("role", "alert"),
-                    Parts.sentence(e.getMessage()),
+                    Widgets.sentence(e.getMessage()),
                     " ",
                     e.remedy())),
             Inputs.hidden("next", next),

@@ -7,9 +7,9 @@ import static io.systole.console.pages.Html.when;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.past.LookBack;
 import io.systole.admin.past.Moment;
 import io.systole.admin.past.PastReasons;
+import io.systole.admin.past.PastSnapshot;
 import io.systole.admin.past.PastStatus;
 import io.systole.admin.pictures.Tone;
 import io.systole.admin.snapshots.Source;
@@ -35,11 +35,11 @@ final class PastPage {
   private static final String ABOUT = "about";
   private static final int MAX_RESOURCES = 500;
 
-  private final Visit visit;
+  private final PageRequest visit;
   private final String time;
   private final String about;
 
-  PastPage(Visit visit) {
+  PastPage(PageRequest visit) {
     this.visit = visit;
     this.time = visit.value(AT).strip();
     this.about = visit.value(ABOUT).strip();
@@ -47,7 +47,7 @@ final class PastPage {
 
   /** The card with links to the plans of an incident. */
   static Html plans(List<Source> plans) {
-    return when(!plans.isEmpty(), Parts.card("Plans", planRows(plans, "")));
+    return when(!plans.isEmpty(), Widgets.card("Plans", planRows(plans, "")));
   }
 
   Page page() throws AdminException {
@@ -55,10 +55,10 @@ final class PastPage {
       return page(Tone.NEUTRAL, "Choose a time to see the cluster as it was.", "", Html.NONE);
     }
     try {
-      LookBack past =
-          LookBack.at(
+      PastSnapshot past =
+          PastSnapshot.at(
               visit.session(),
-              LookBack.when(time, ZonedDateTime.now(ZoneOffset.UTC), List.of(), false));
+              PastSnapshot.when(time, ZonedDateTime.now(ZoneOffset.UTC), List.of(), false));
       return about.isEmpty()
           ? status(PastStatus.of(past))
           : reasons(PastReasons.of(past, about, Optional.empty()));
@@ -66,7 +66,7 @@ final class PastPage {
       if (e.kind() != Kind.USAGE && e.kind() != Kind.NO_SUCH) {
         throw e;
       }
-      return page(Tone.WARNING, Parts.sentence(e.getMessage()), e.remedy(), Html.NONE);
+      return page(Tone.WARNING, Widgets.sentence(e.getMessage()), e.remedy(), Html.NONE);
     }
   }
 
@@ -81,7 +81,7 @@ final class PastPage {
     return Page.fixed(
         "Look back",
         all(
-            Parts.answer(tone, sentence, detail, Parts.button("/incidents", "Incidents")),
+            Widgets.answer(tone, sentence, detail, Widgets.button("/incidents", "Incidents")),
             body,
             form));
   }
@@ -96,21 +96,21 @@ final class PastPage {
     List<ClusterStatus.Resource> resources =
         cluster.resources().stream().flatMap(PastPage::leaves).toList();
     Html nodes =
-        Parts.table(
+        Widgets.table(
             "Nodes",
             List.of("Node", "State"),
             cluster.nodes().values().stream()
                 .map(one ->
-                    Parts.row(
+                    Widgets.row(
                         link(moment.at(), one.name()),
-                        Parts.state(Words.tone(one), Words.condition(one)))));
+                        Widgets.state(StateLabels.tone(one), StateLabels.condition(one)))));
     Html places =
-        Parts.table(
+        Widgets.table(
             "Resources",
             List.of("Resource", "State"),
             resources.stream()
                 .limit(MAX_RESOURCES)
-                .map(one -> Parts.row(link(moment.at(), one.id()), place(one))));
+                .map(one -> Widgets.row(link(moment.at(), one.id()), place(one))));
     return page(
         Tone.NEUTRAL,
         "The cluster as it was" + (cluster.quorate() ? "." : ", without quorum."),
@@ -121,14 +121,14 @@ final class PastPage {
                 moment.source().kind() == Source.Kind.PLAN, steps("Planned then", moment.source())),
             tag(
                 "div.columns",
-                Parts.cardWith(
+                Widgets.cardWith(
                     "Resources",
                     tag(
                         "span.quiet",
                         when(resources.size() > MAX_RESOURCES, "The first ", MAX_RESOURCES, ". "),
                         "Choose one to see why."),
                     places),
-                Parts.card("Nodes", nodes)),
+                Widgets.card("Nodes", nodes)),
             failures(cluster.failures())));
   }
 
@@ -142,7 +142,7 @@ final class PastPage {
     return page(
         Tone.NEUTRAL,
         first,
-        all(basis(moment), " ", Parts.link(address(moment.at(), ""), "The whole cluster then")),
+        all(basis(moment), " ", Widgets.link(address(moment.at(), ""), "The whole cluster then")),
         all(
             limits(moment),
             past.then().map(then -> explanation("Why, at that time", List.of(), then)),
@@ -153,63 +153,65 @@ final class PastPage {
                         explanation("Why it was decided", one.departure(), one.reasons()))),
             when(
                 !past.plans().isEmpty(),
-                Parts.card("The last plans", planRows(past.plans(), about))),
-            past.next().map(next -> Parts.card("The next plan", planRows(List.of(next), about)))));
+                Widgets.card("The last plans", planRows(past.plans(), about))),
+            past.next()
+                .map(next -> Widgets.card("The next plan", planRows(List.of(next), about)))));
   }
 
   private static Html basis(Moment moment) {
-    return all(Parts.time(moment.at()), ", by ", moment.source().text(), ".");
+    return all(Widgets.time(moment.at()), ", by ", moment.source().text(), ".");
   }
 
   private static Html limits(Moment moment) {
     return all(
         Stream.concat(
-                moment.gaps().stream().map(gap -> gap.node() + ": " + Parts.sentence(gap.reason())),
+                moment.gaps().stream()
+                    .map(gap -> gap.node() + ": " + Widgets.sentence(gap.reason())),
                 moment.notes().stream())
-            .limit(Parts.MAX_ITEMS)
+            .limit(Widgets.MAX_ITEMS)
             .map(sentence -> tag("p.notice.tone-warning", sentence)),
         when(
             !moment.since().isEmpty(),
-            Parts.card(
+            Widgets.card(
                 "Later events that this does not show",
-                Parts.rows(
+                Widgets.rows(
                     moment.since(),
                     "",
-                    one -> all(tag("div", Journals.text(one)), Parts.time(one.time()))))));
+                    one -> all(tag("div", JournalLists.text(one)), Widgets.time(one.time()))))));
   }
 
   private static Html steps(String title, Source plan) {
-    return Parts.cardWith(
+    return Widgets.cardWith(
         title,
-        tag("span.quiet", plan.name(), " of the DC ", plan.dc(), ", ", Parts.time(plan.time())),
-        Parts.rows(
+        tag("span.quiet", plan.name(), " of the DC ", plan.dc(), ", ", Widgets.time(plan.time())),
+        Widgets.rows(
             plan.inWords().steps(),
             "It had only probes, monitors or clean-ups.",
             one -> tag("div", one)),
         when(
             plan.otherSteps() > 0,
-            Parts.empty("and ", Parts.count(plan.otherSteps(), "other step"))));
+            Widgets.empty("and ", Widgets.count(plan.otherSteps(), "other step"))));
   }
 
   private static Html explanation(String title, List<String> first, Reasons reasons) {
     List<String> sentences = Stream.concat(first.stream(), reasons.answer().stream()).toList();
     return all(
-        Parts.card(
+        Widgets.card(
             title,
-            Parts.rows(sentences, "", one -> tag("div", one)),
-            reasons.scores().stream().limit(Parts.MAX_ITEMS).map(PastPage::scores)),
+            Widgets.rows(sentences, "", one -> tag("div", one)),
+            reasons.scores().stream().limit(Widgets.MAX_ITEMS).map(PastPage::scores)),
         failures(reasons.failures()));
   }
 
   /** A table of scores. Elements are not linked, since they may have been deleted meanwhile. */
   private static Html scores(ScoreTable table) {
-    return Parts.table(
+    return Widgets.table(
         "Scores of " + table.resource(),
         List.of("Node", "Score of " + table.resource(), "Reasons"),
         table.nodes().stream()
             .map(row ->
-                Parts.row(
-                    all(row.node(), when(row.chosen(), " ", Parts.state(Tone.GOOD, "chosen"))),
+                Widgets.row(
+                    all(row.node(), when(row.chosen(), " ", Widgets.state(Tone.GOOD, "chosen"))),
                     row.allowed() ? Score.text(row.total()) : "not allowed",
                     all(
                         row.obstacle().map(obstacle -> tag("p", "the node ", obstacle)),
@@ -224,24 +226,24 @@ final class PastPage {
   private static Html failures(List<ClusterStatus.Failure> failures) {
     return when(
         !failures.isEmpty(),
-        tag("section.card", Parts.rows(failures, "", one -> tag("div", "Failed: ", one.text()))));
+        tag("section.card", Widgets.rows(failures, "", one -> tag("div", "Failed: ", one.text()))));
   }
 
   private static Html planRows(List<Source> plans, String name) {
-    return Parts.rows(
+    return Widgets.rows(
         plans,
         "",
         plan ->
             tag(
                 "div",
-                Parts.link(address(plan.time(), name), plan.inWords().stepsText()),
+                Widgets.link(address(plan.time(), name), plan.inWords().stepsText()),
                 tag(
                     "p.quiet",
                     plan.name(),
                     " of the DC ",
                     plan.dc(),
                     ", ",
-                    Parts.time(plan.time()))));
+                    Widgets.time(plan.time()))));
   }
 
   private static Stream<ClusterStatus.Resource> leaves(ClusterStatus.Resource resource) {

@@ -5,8 +5,8 @@ import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.systole.admin.AdminException;
-import io.systole.admin.change.Rights;
-import io.systole.admin.shell.Inquiry;
+import io.systole.admin.change.RightsForecast;
+import io.systole.admin.shell.NodeQueries;
 import io.systole.console.actions.ActionType;
 import io.systole.console.http.Fields;
 import java.time.Duration;
@@ -35,12 +35,12 @@ final class PermittedActions {
 
   private record Trial(String user, String configuration, String action, Fields fields) {}
 
-  private final Visit visit;
-  private final Optional<Rights> rights;
+  private final PageRequest visit;
+  private final Optional<RightsForecast> rights;
   private final Supplier<String> configuration;
   private final Stopwatch spent;
 
-  PermittedActions(Visit visit) {
+  PermittedActions(PageRequest visit) {
     this.visit = visit;
     spent = Stopwatch.createStarted(visit.request().site().ticker());
     rights = rights(visit);
@@ -68,7 +68,7 @@ final class PermittedActions {
   boolean readsJournals() {
     try {
       if (rights.isPresent()) {
-        Inquiry.requireUnrestricted(visit.session());
+        NodeQueries.requireUnrestricted(visit.session());
       }
       return true;
     } catch (AdminException e) {
@@ -77,7 +77,7 @@ final class PermittedActions {
   }
 
   /** Empty if the rights are unknown: all actions are offered, and the cluster may refuse them. */
-  private static Optional<Rights> rights(Visit visit) {
+  private static Optional<RightsForecast> rights(PageRequest visit) {
     try {
       return visit.isLive() ? visit.now().rights(visit.request().user()) : Optional.empty();
     } catch (AdminException e) {
@@ -85,7 +85,7 @@ final class PermittedActions {
     }
   }
 
-  private boolean tried(Rights own, ActionType type, Fields fields) {
+  private boolean tried(RightsForecast own, ActionType type, Fields fields) {
     Stream<Fields> samples = Stream.of(fields);
     if (fields.optional("node").isEmpty()
         && type.fields().stream().anyMatch(one -> one.name().equals("node"))) {
@@ -98,24 +98,24 @@ final class PermittedActions {
     }
     boolean refused = false;
     for (Fields sample : samples.toList()) {
-      Rights.Answer answer = answer(own, type, sample);
-      if (answer == Rights.Answer.ALLOWED) {
+      RightsForecast.Answer answer = answer(own, type, sample);
+      if (answer == RightsForecast.Answer.ALLOWED) {
         return true;
       }
-      refused |= answer == Rights.Answer.REFUSED;
+      refused |= answer == RightsForecast.Answer.REFUSED;
     }
     return !refused
         && own.mayEdit(
-            Rights.Area.of(type.command()),
+            RightsForecast.Area.of(type.command()),
             fields.optional("resource").or(() -> fields.optional("constraint")));
   }
 
-  private Rights.Answer answer(Rights own, ActionType type, Fields fields) {
+  private RightsForecast.Answer answer(RightsForecast own, ActionType type, Fields fields) {
     try {
       return own.to(visit.session(), type.propose(visit.request(), fields).action());
     } catch (AdminException e) {
       // The link lacks a value that the action's form asks for.
-      return Rights.Answer.OPEN;
+      return RightsForecast.Answer.OPEN;
     }
   }
 }

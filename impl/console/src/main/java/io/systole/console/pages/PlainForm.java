@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The form of an action whose arguments a person types or chooses. A link may preset them. */
-record PlainForm(Visit visit, ActionType type) {
+record PlainForm(PageRequest visit, ActionType type) {
 
   private static final ImmutableSet<String> ACTIONS =
       ImmutableSet.of(

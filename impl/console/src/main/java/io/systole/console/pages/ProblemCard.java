@@ -11,45 +11,49 @@ import java.util.List;
 import java.util.Optional;
 
 /** Renders the cards of the problems, each with its remedies, and of the failovers. */
-record ProblemCard(Situation now) {
+record ProblemCard(ClusterFacts now) {
 
   Html of(List<Problem> problems) {
     if (problems.isEmpty()) {
       return Html.NONE;
     }
-    return Parts.cardWith(
+    return Widgets.cardWith(
         "Needs attention",
         tag("span.quiet", problems.size()),
-        Parts.list("ul.rows.problems", problems, this::item));
+        Widgets.list("ul.rows.problems", problems, this::item));
   }
 
   /** The failover card. The services that could not fail over come first. */
   Html failovers(List<Failover> all) {
     return Html.when(
         !all.isEmpty(),
-        Parts.card(
+        Widgets.card(
             "Failover",
-            Parts.rows(
+            Widgets.rows(
                 all.stream().sorted(Comparator.comparing(Failover::isPossible)).toList(),
                 "",
                 one ->
                     all(
-                        tag("div", Parts.serviceLink(one.service()), " ", now.redacted(one.text())),
+                        tag(
+                            "div",
+                            Widgets.serviceLink(one.service()),
+                            " ",
+                            now.redacted(one.text())),
                         one.isPossible()
-                            ? Parts.state(Tone.GOOD, "ready")
-                            : Parts.state(Tone.WARNING, "no failover")))));
+                            ? Widgets.state(Tone.GOOD, "ready")
+                            : Widgets.state(Tone.WARNING, "no failover")))));
   }
 
   /** The problem in one sentence, with its cause. */
   String sentence(Problem problem) {
     return now.redacted(
-        Parts.sentence(problem.headline() + problem.cause().map(": "::concat).orElse("")));
+        Widgets.sentence(problem.headline() + problem.cause().map(": "::concat).orElse("")));
   }
 
   /** The reaction of the cluster and the advice, as sentences. */
   List<String> response(Problem problem) {
     return problem.response().lines().stream()
-        .map(line -> now.redacted(Parts.sentence(line)))
+        .map(line -> now.redacted(Widgets.sentence(line)))
         .toList();
   }
 
@@ -59,9 +63,9 @@ record ProblemCard(Situation now) {
         "li." + tone.styleClass(),
         tag(
             "div",
-            Parts.state(tone, problem.kind().word()),
+            Widgets.state(tone, problem.kind().word()),
             sentence(problem),
-            problem.since().map(since -> tag("span.quiet", " ", Parts.time(since.time()))),
+            problem.since().map(since -> tag("span.quiet", " ", Widgets.time(since.time()))),
             response(problem).stream().map(line -> tag("p.quiet", line)),
             problem
                 .runbook()
@@ -74,17 +78,17 @@ record ProblemCard(Situation now) {
             problem
                 .runbook()
                 .filter(ProblemCard::isLink)
-                .map(one -> Parts.button(one, "Runbook"))));
+                .map(one -> Widgets.button(one, "Runbook"))));
   }
 
   private Optional<Html> subject(Problem problem) {
     String name = problem.subject();
     return switch (problem.kind()) {
-      case DEVICE_TEST -> Optional.of(Parts.button(Links.service(name), "Show device"));
+      case DEVICE_TEST -> Optional.of(Widgets.button(Links.service(name), "Show device"));
       case TOO_MANY, DOWN, NO_TICKET, DEGRADED, FAILURE, NO_FAILOVER, UNMANAGED ->
-          Optional.of(Parts.button(Links.service(name), "Why?")).filter(_ -> now.hasPage(name));
+          Optional.of(Widgets.button(Links.service(name), "Why?")).filter(_ -> now.hasPage(name));
       default ->
-          Optional.of(Parts.button(Links.node(name), "Show node")).filter(_ -> !name.isEmpty());
+          Optional.of(Widgets.button(Links.node(name), "Show node")).filter(_ -> !name.isEmpty());
     };
   }
 
@@ -93,11 +97,11 @@ record ProblemCard(Situation now) {
     String name = remedy.subject();
     return Optional.ofNullable(
         switch (remedy.action()) {
-          case "cleanup" -> Parts.button(Links.onResource("cleanup", name), "Clean up");
-          case "clear" -> Parts.button(Links.onResource("clear", name), "Clear bans");
-          case "unstandby" -> Parts.button(Links.onNode("unstandby", name), "End standby");
-          case "ready" -> Parts.button(Links.onNode("ready", name), "End maintenance");
-          case "set-options" -> Parts.button(Links.clusterMaintenance(false), "End maintenance");
+          case "cleanup" -> Widgets.button(Links.onResource("cleanup", name), "Clean up");
+          case "clear" -> Widgets.button(Links.onResource("clear", name), "Clear bans");
+          case "unstandby" -> Widgets.button(Links.onNode("unstandby", name), "End standby");
+          case "ready" -> Widgets.button(Links.onNode("ready", name), "End maintenance");
+          case "set-options" -> Widgets.button(Links.clusterMaintenance(false), "End maintenance");
           default -> null;
         });
   }

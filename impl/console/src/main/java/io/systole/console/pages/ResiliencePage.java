@@ -16,7 +16,7 @@ import io.systole.admin.checks.ClusterCheck;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.pictures.Tone;
 import io.systole.admin.rehearse.Rehearsal;
-import io.systole.admin.shell.Inquiry;
+import io.systole.admin.shell.NodeQueries;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ResourceList;
 import io.systole.console.http.Events;
@@ -49,31 +49,31 @@ final class ResiliencePage {
 
   private ResiliencePage() {}
 
-  static Page page(Visit visit) throws AdminException {
+  static Page page(PageRequest visit) throws AdminException {
     Element cib = visit.now().wholeCib();
     ClusterStatus status = visit.now().status();
     String mode = visit.value("rehearse");
     Html rehearsal;
     if (mode.isEmpty() && ResourceList.of(status).resources().size() > MAX_UNASKED) {
       rehearsal =
-          Parts.answer(
+          Widgets.answer(
               Tone.NEUTRAL,
               "A rehearsal shows which failures stop a service.",
               "With this many resources it may take minutes. Nothing is changed.",
-              Parts.button(Links.with("/resilience", "rehearse", "single"), "Rehearse"));
+              Widgets.button(Links.with("/resilience", "rehearse", "single"), "Rehearse"));
     } else {
       // The browser rehearses again when this address changes.
       String state =
           Integer.toHexString(
               Objects.hash(
                   cib.attribute("epoch", ""),
-                  status.nodes().values().stream().map(Words::condition).toList()));
+                  status.nodes().values().stream().map(StateLabels::condition).toList()));
       rehearsal =
           tag(
               "div.steps",
               attr("id", "rehearsal"),
               attr("data-stream", Links.with(STREAM, "rehearse", mode, "state", state)),
-              Parts.answer(
+              Widgets.answer(
                   Tone.CHANGING,
                   "The rehearsal is running.",
                   "The scheduler plays each failure on a copy. Nothing is changed.",
@@ -84,12 +84,12 @@ final class ResiliencePage {
         "Resilience",
         all(
             rehearsal,
-            Parts.card(
+            Widgets.card(
                 "Checks", tag("div", flag("data-once", true), visit.later("/parts/checks")))));
   }
 
   static Response stream(Request request) throws AdminException {
-    Visit visit = Visit.of(request);
+    PageRequest visit = PageRequest.of(request);
     Element cib = visit.now().wholeCib();
     boolean pairs = visit.value("rehearse").equals("pairs");
     return Response.events(events -> {
@@ -101,11 +101,11 @@ final class ResiliencePage {
         result = all(answer(findings, pairs), result(findings, rehearsal));
       } catch (AdminException e) {
         result =
-            Parts.answer(
+            Widgets.answer(
                 Tone.WARNING,
-                Parts.sentence(e.getMessage()),
+                Widgets.sentence(e.getMessage()),
                 e.remedy(),
-                Parts.button(Links.with("/resilience", "rehearse", "single"), "Try again"));
+                Widgets.button(Links.with("/resilience", "rehearse", "single"), "Try again"));
       } catch (UncheckedIOException e) {
         throw e.getCause();
       }
@@ -131,46 +131,46 @@ final class ResiliencePage {
             .toList();
     String sentence =
         !alone.isEmpty()
-            ? "One failure is enough to stop " + Parts.names(alone) + "."
+            ? "One failure is enough to stop " + Widgets.names(alone) + "."
             : findings.stoppages().isEmpty()
                 ? "No rehearsed failure stops a service."
                 : "No single failure stops a service, but two failures can.";
-    return Parts.answer(
+    return Widgets.answer(
         !alone.isEmpty() ? Tone.DOWN : findings.stoppages().isEmpty() ? Tone.GOOD : Tone.WARNING,
         sentence,
         all(
-            Parts.count(findings.played(), pairs ? "case" : "single failure"),
+            Widgets.count(findings.played(), pairs ? "case" : "single failure"),
             " rehearsed ",
-            Parts.time(Instant.now()),
+            Widgets.time(Instant.now()),
             findings.absent().isEmpty()
                 ? "."
-                : ", without " + Parts.names(findings.absent()) + "."),
+                : ", without " + Widgets.names(findings.absent()) + "."),
         when(
             !pairs,
-            Parts.button(Links.with("/resilience", "rehearse", "pairs"), "Rehearse pairs too")));
+            Widgets.button(Links.with("/resilience", "rehearse", "pairs"), "Rehearse pairs too")));
   }
 
   private static Html result(Rehearsal.Findings findings, Rehearsal rehearsal) {
     return all(
         findings.warnings().stream()
-            .limit(Parts.MAX_ITEMS)
-            .map(text -> tag("p.notice.tone-warning", Parts.sentence(text))),
+            .limit(Widgets.MAX_ITEMS)
+            .map(text -> tag("p.notice.tone-warning", Widgets.sentence(text))),
         when(
             !findings.groups().isEmpty(),
-            Parts.card(
+            Widgets.card(
                 "Causes and remedies",
-                Parts.rows(
+                Widgets.rows(
                     findings.groups(), "", group -> tag("pre", String.join("\n", group.lines()))))),
-        Parts.cardWith(
+        Widgets.cardWith(
             "Failures against services",
             tag("span.quiet", "each stoppage, and the longest outage of each service"),
             table(findings)),
         rehearsal
             .worst()
             .map(worst ->
-                Parts.card(
+                Widgets.card(
                     "The worst single failure",
-                    Parts.picture("The worst single failure", worst.chart().svg()))));
+                    Widgets.picture("The worst single failure", worst.chart().svg()))));
   }
 
   private static Html table(Rehearsal.Findings findings) {
@@ -181,7 +181,7 @@ final class ResiliencePage {
             cells.put(
                 String.join(", then ", one.failures()),
                 one.service(),
-                Parts.state(Tone.DOWN, "stays down")));
+                Widgets.state(Tone.DOWN, "stays down")));
     findings
         .outages()
         .forEach(one ->
@@ -189,22 +189,22 @@ final class ResiliencePage {
                 .row(String.join(", then ", one.failures()))
                 .putIfAbsent(
                     one.service(),
-                    Parts.state(Tone.GOOD, "back after " + Parts.duration(one.millis()))));
+                    Widgets.state(Tone.GOOD, "back after " + Widgets.duration(one.millis()))));
     if (cells.isEmpty()) {
-      return Parts.empty("No failure interrupts a service.");
+      return Widgets.empty("No failure interrupts a service.");
     }
     List<String> services = List.copyOf(cells.columnKeySet());
     if (services.size() > MAX_COLUMNS) {
-      return Parts.rows(
+      return Widgets.rows(
           List.copyOf(cells.cellSet()),
           "",
           cell ->
               all(
                   tag("div", cell.getRowKey()),
-                  Parts.serviceLink(cell.getColumnKey()),
+                  Widgets.serviceLink(cell.getColumnKey()),
                   cell.getValue()));
     }
-    return Parts.table(
+    return Widgets.table(
         "Failures against services",
         Stream.concat(Stream.of("Failure"), services.stream()).toList(),
         cells.rowMap().entrySet().stream()
@@ -223,18 +223,18 @@ final class ResiliencePage {
             .flatMap(scope -> scope.findings().stream().map(one -> Map.entry(scope.name(), one)))
             .sorted(Comparator.comparing(one -> tone(one.getValue()), Comparator.reverseOrder()))
             .toList();
-    Situation now = Visit.of(request).now();
-    return Parts.rows(
+    ClusterFacts now = PageRequest.of(request).now();
+    return Widgets.rows(
         findings,
         "All checks pass.",
         entry -> {
           CheckResults.Finding one = entry.getValue();
           return tag(
               "div.finding",
-              Parts.state(tone(one), one.silenced().isPresent() ? "silenced" : one.severity()),
+              Widgets.state(tone(one), one.silenced().isPresent() ? "silenced" : one.severity()),
               tag(
                   "div",
-                  tag("p", Parts.sentence(now.redacted(one.found()))),
+                  tag("p", Widgets.sentence(now.redacted(one.found()))),
                   tag(
                       "p.quiet",
                       entry.getKey(),
@@ -247,7 +247,7 @@ final class ResiliencePage {
   }
 
   private static CheckResults checkResults(Session session) throws AdminException {
-    Inquiry.requireUnrestricted(session);
+    NodeQueries.requireUnrestricted(session);
     return ClusterCheck.run(session);
   }
 

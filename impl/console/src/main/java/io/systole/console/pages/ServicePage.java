@@ -43,14 +43,14 @@ final class ServicePage {
 
   private static final int MAX_ROWS = 5;
 
-  private final Visit visit;
-  private final Situation now;
+  private final PageRequest visit;
+  private final ClusterFacts now;
   private final String id;
   private final ResourceDefinition definition;
   private final ClusterStatus.Resource resource;
   private final List<String> members;
 
-  ServicePage(Visit visit, String id) throws AdminException {
+  ServicePage(PageRequest visit, String id) throws AdminException {
     this.visit = visit;
     this.id = id;
     now = visit.now();
@@ -80,35 +80,35 @@ final class ServicePage {
             answer(service, down),
             cards.of(problems),
             when(!resource.children().isEmpty(), instances()),
-            Words.progress(
+            StateLabels.progress(
                 now.progress()
                     .ofResources(
                         now.cluster().resources().stream()
                             .filter(one -> one.configId().equals(id))
                             .toList())),
-            when(!failures.isEmpty(), Parts.card("Failures", Failures.of(visit, failures))),
-            Parts.orReason(() ->
+            when(!failures.isEmpty(), Widgets.card("Failures", Failures.of(visit, failures))),
+            Widgets.orReason(() ->
                 cards.failovers(
                     now.failovers(visit.session()).stream()
                         .filter(one -> one.service().equals(name))
                         .toList())),
             when(
                 !reasons.steps().isEmpty(),
-                Parts.card("Planned", Words.steps(reasons.steps(), ""))),
-            Parts.card(
+                Widgets.card("Planned", StateLabels.steps(reasons.steps(), ""))),
+            Widgets.card(
                 "Why",
-                Parts.rows(
+                Widgets.rows(
                     reasons.answer(),
                     "The scheduler gives no reason.",
                     line -> tag("p", now.redacted(line)))),
             DecidingAttributes.card(now, constraints, members),
-            Parts.folded(
-                reasons.scores().stream().limit(Parts.MAX_ITEMS).toList(),
+            Widgets.folded(
+                reasons.scores().stream().limit(Widgets.MAX_ITEMS).toList(),
                 MAX_TABLES,
                 "member",
                 some -> tag("div.columns", some.stream().map(ServicePage::scores))),
-            Parts.card("Dependencies", Parts.orReason(this::diagram)),
-            Parts.card(
+            Widgets.card("Dependencies", Widgets.orReason(this::diagram)),
+            Widgets.card(
                 "History",
                 visit.later(
                     Links.with("/parts/outages", "service", service.map(Service::id).orElse(id)))),
@@ -118,7 +118,7 @@ final class ServicePage {
   private Html answer(Optional<Service> service, Optional<Problem> down) {
     State state = service.map(Service::state).orElse(State.UNKNOWN);
     String name = service.map(Service::id).orElse(id);
-    String where = service.map(Words::where).orElse("");
+    String where = service.map(StateLabels::where).orElse("");
     String sentence =
         switch (state) {
           case DOWN, STARTING ->
@@ -131,7 +131,7 @@ final class ServicePage {
           case PARTLY_STOPPED -> " runs in part on " + where + ".";
           case DEGRADED ->
               " is degraded"
-                  + service.flatMap(Words::deviation).map(text -> ": " + text).orElse("")
+                  + service.flatMap(StateLabels::deviation).map(text -> ": " + text).orElse("")
                   + ".";
           case CHANGING -> " is changing.";
           case UNMANAGED -> " is not managed by the cluster.";
@@ -144,8 +144,8 @@ final class ServicePage {
             .filter(one ->
                 !name.equals(id) && one.resource().equals(id) && one.state() != HealthState.HEALTHY)
             .findFirst();
-    return Parts.answer(
-        member.map(one -> Words.tone(one.state())).orElse(Words.tone(state)),
+    return Widgets.answer(
+        member.map(one -> StateLabels.tone(one.state())).orElse(StateLabels.tone(state)),
         member
             .map(one -> one.sentence() + ".")
             .orElse(
@@ -158,8 +158,8 @@ final class ServicePage {
                 .map(child ->
                     all(
                         child.equals(resource.children().getFirst()) ? " " : ", ",
-                        Parts.link(Links.service(child.id()), child.id()))),
-            when(!name.equals(id), ", in ", Parts.link(Links.service(name), name))),
+                        Widgets.link(Links.service(child.id()), child.id()))),
+            when(!name.equals(id), ", in ", Widgets.link(Links.service(name), name))),
         buttons(state));
   }
 
@@ -170,27 +170,27 @@ final class ServicePage {
         when(
             now.cluster().resources().stream()
                 .anyMatch(one -> one.configId().equals(id) && one.outermost().promotable()),
-            Parts.button(Links.onResource("switchover", id), "Switch over")),
-        Parts.button(Links.onResource("move", id), "Move"),
+            Widgets.button(Links.onResource("switchover", id), "Switch over")),
+        Widgets.button(Links.onResource("move", id), "Move"),
         stopped
-            ? Parts.button(Links.onResource("start", id), "Start")
-            : Parts.button(Links.onResource("stop", id), "Stop"),
-        Parts.button(Links.onResource("restart", id), "Restart"),
-        Parts.button(Links.onResource("refresh", id), "Probe again"),
+            ? Widgets.button(Links.onResource("start", id), "Start")
+            : Widgets.button(Links.onResource("stop", id), "Stop"),
+        Widgets.button(Links.onResource("restart", id), "Restart"),
+        Widgets.button(Links.onResource("refresh", id), "Probe again"),
         now.cluster().resources().stream()
                 .anyMatch(
                     one -> one.configId().equals(id) && one.pausedUntil() > now.cluster().now())
-            ? Parts.button(Links.onResource("resume-monitor", id), "Resume monitors")
-            : Parts.button(Links.onResource("pause-monitor", id), "Pause monitors"),
-        Parts.button(Links.trace(id), "Trace"),
+            ? Widgets.button(Links.onResource("resume-monitor", id), "Resume monitors")
+            : Widgets.button(Links.onResource("pause-monitor", id), "Pause monitors"),
+        Widgets.button(Links.trace(id), "Trace"),
         when(
             state != State.STARTING && state != State.CHANGING,
-            Parts.button(Links.onResource("cleanup", id), "Clean up")),
+            Widgets.button(Links.onResource("cleanup", id), "Clean up")),
         now.cluster().resources().stream()
                 .anyMatch(
                     one -> one.configId().equals(id) && !Values.bool(one.meta("is-managed"), true))
-            ? Parts.button(Links.onResource("manage", id), "Manage")
-            : Parts.button(Links.onResource("unmanage", id), "Unmanage"));
+            ? Widgets.button(Links.onResource("manage", id), "Manage")
+            : Widgets.button(Links.onResource("unmanage", id), "Unmanage"));
   }
 
   private List<InstanceHealth> health() {
@@ -200,33 +200,33 @@ final class ServicePage {
   }
 
   private Html instances() {
-    return Parts.card(
+    return Widgets.card(
         "Members",
-        Parts.rows(
+        Widgets.rows(
             health(),
             "It has none.",
             one ->
                 all(
-                    tag("div", Parts.serviceLink(one.resource())),
-                    Parts.state(Words.tone(one.state()), one.text()))));
+                    tag("div", Widgets.serviceLink(one.resource())),
+                    Widgets.state(StateLabels.tone(one.state()), one.text()))));
   }
 
   private static Html scores(ScoreTable table) {
     String title = "Scores of " + table.name();
-    return Parts.card(
-        title, Parts.folded(table.nodes(), MAX_ROWS, "node", some -> scores(title, some)));
+    return Widgets.card(
+        title, Widgets.folded(table.nodes(), MAX_ROWS, "node", some -> scores(title, some)));
   }
 
   private static Html scores(String title, List<ScoreTable.NodeScore> nodes) {
-    return Parts.table(
+    return Widgets.table(
         title,
         List.of("Node", "Score", "Reasons"),
         nodes.stream()
             .map(node ->
-                Parts.row(
+                Widgets.row(
                     all(
-                        Parts.nodeLink(node.node()),
-                        when(node.chosen(), tag("div", Parts.state(Tone.GOOD, "chosen")))),
+                        Widgets.nodeLink(node.node()),
+                        when(node.chosen(), tag("div", Widgets.state(Tone.GOOD, "chosen")))),
                     tag("strong.score", node.allowed() ? Score.text(node.total()) : "–"),
                     all(
                         node.obstacle().map(text -> tag("p", node.node(), " ", text)),
@@ -249,19 +249,19 @@ final class ServicePage {
             Score.text(part.score())),
         " ",
         part.element()
-            .map(id -> all(part.reason(), " (", Parts.link(Links.element(id), id), ")"))
+            .map(id -> all(part.reason(), " (", Widgets.link(Links.element(id), id), ")"))
             .orElse(all(part.reason())));
   }
 
   private Html diagram() throws AdminException {
     ResourceGraph all = ResourceGraph.of(now.ownCib(), SavedCib.now(now.ownCib())).around(id);
     if (all.dependencies().isEmpty()) {
-      return Parts.empty("No order or colocation links it to another service.");
+      return Widgets.empty("No order or colocation links it to another service.");
     }
     ResourceGraph shown = all.resources().size() > MAX_BOXES ? all.beside(id) : all;
     int left = all.resources().size() - shown.resources().size();
     return all(
-        Parts.picture(
+        Widgets.picture(
             "Dependencies",
             ClusterDiagram.of(
                 new ResourceGraph(
@@ -271,9 +271,9 @@ final class ServicePage {
                     shown.locations()))),
         when(
             left > 0,
-            Parts.empty(
+            Widgets.empty(
                 "It has indirect constraints with ",
-                Parts.count(left, "further service"),
+                Widgets.count(left, "further service"),
                 ". See: ",
                 tag("code", CommandFile.line(List.of("diagram", id))))));
   }
@@ -282,7 +282,7 @@ final class ServicePage {
     List<Html> values = new ArrayList<>();
     for (Setting one : now.settings().ofResource(id)) {
       values.add(
-          Parts.setting(
+          Widgets.setting(
               one.kind() == SetKind.PARAMETERS
                   ? ""
                   : one.kind() == SetKind.OPTIONS ? "meta " : "utilization ",
@@ -295,7 +295,7 @@ final class ServicePage {
             .map(Element::children)
             .orElse(ImmutableList.of())) {
       values.add(
-          Parts.fact(
+          Widgets.fact(
               "op " + operation.attribute("name", "") + " " + operation.attribute("interval", ""),
               operation
                   .attribute("timeout")
@@ -303,13 +303,13 @@ final class ServicePage {
                   .orElse("default timeout"),
               ""));
     }
-    return Parts.cardWith(
+    return Widgets.cardWith(
         "Parameters",
         tag(
             "div.buttons",
-            Parts.button(Links.onResource("update-resource", id), "Edit"),
-            Parts.button(Links.onResource("delete-resource", id), "Delete")),
-        Parts.facts(values, "It has no settings."));
+            Widgets.button(Links.onResource("update-resource", id), "Edit"),
+            Widgets.button(Links.onResource("delete-resource", id), "Delete")),
+        Widgets.facts(values, "It has no settings."));
   }
 
   private Html constraints(List<ConstraintList.Constraint> own) {
@@ -317,16 +317,16 @@ final class ServicePage {
         own.stream()
             .anyMatch(
                 one -> one.id().startsWith("cli-") || one.id().startsWith(TemporaryChanges.PREFIX));
-    return Parts.cardWith(
+    return Widgets.cardWith(
         "Constraints",
-        when(moved, Parts.button(Links.onResource("clear", id), "Clear moves")),
-        Parts.rows(
+        when(moved, Widgets.button(Links.onResource("clear", id), "Clear moves")),
+        Widgets.rows(
             own,
             "No constraint names it.",
             one ->
                 tag(
                     "div",
-                    Parts.link(Links.element(one.id()), one.id()),
+                    Widgets.link(Links.element(one.id()), one.id()),
                     tag("p.quiet", one.text()))));
   }
 }

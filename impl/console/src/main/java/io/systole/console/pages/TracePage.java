@@ -12,17 +12,17 @@ import java.util.Optional;
 final class TracePage {
   private TracePage() {}
 
-  static Page page(Visit visit) throws AdminException {
+  static Page page(PageRequest visit) throws AdminException {
     String id = visit.request().segment("id");
     return Page.fixed("Trace of " + id, content(visit, id));
   }
 
   /** Unreachable nodes give a warning and not an error page, as on the page of incidents. */
-  private static Html content(Visit visit, String id) throws AdminException {
+  private static Html content(PageRequest visit, String id) throws AdminException {
     Html buttons =
         all(
-            Parts.button(Links.trace(id), "Trace the next call"),
-            Parts.button(Links.service(id), "Back to " + id));
+            Widgets.button(Links.trace(id), "Trace the next call"),
+            Widgets.button(Links.service(id), "Back to " + id));
     AgentTrace trace;
     try {
       trace = visit.request().trace(id, Optional.empty(), 1);
@@ -30,10 +30,10 @@ final class TracePage {
       if (e.kind() != AdminException.Kind.UNAVAILABLE) {
         throw e;
       }
-      return Parts.answer(Tone.WARNING, Parts.sentence(e.getMessage()), e.remedy(), buttons);
+      return Widgets.answer(Tone.WARNING, Widgets.sentence(e.getMessage()), e.remedy(), buttons);
     }
     return all(
-        Parts.answer(
+        Widgets.answer(
             trace.calls().isEmpty() ? Tone.WARNING : Tone.NEUTRAL,
             trace.calls().isEmpty()
                 ? "No call of " + id + " has ended in time."
@@ -42,8 +42,8 @@ final class TracePage {
             buttons),
         trace.calls().stream()
             .map(call ->
-                Parts.card(
+                Widgets.card(
                     call.heading(),
-                    Parts.scroll(call.heading(), tag("pre", String.join("\n", call.lines()))))));
+                    Widgets.scroll(call.heading(), tag("pre", String.join("\n", call.lines()))))));
   }
 }

@@ -40,10 +40,10 @@ final class WhatIfPage {
 
   private static final int OPEN_ROWS = 12;
 
-  private final Visit visit;
-  private final Situation now;
+  private final PageRequest visit;
+  private final ClusterFacts now;
 
-  WhatIfPage(Visit visit) {
+  WhatIfPage(PageRequest visit) {
     this.visit = visit;
     now = visit.now();
   }
@@ -52,7 +52,7 @@ final class WhatIfPage {
     Element cib = now.wholeCib();
     boolean asked = FIELDS.stream().anyMatch(field -> !visit.values(field).isEmpty());
     Html answer =
-        Parts.answer(
+        Widgets.answer(
             Tone.NEUTRAL,
             "Choose what goes wrong, and see what the cluster would do.",
             "The scheduler works on a copy. Nothing is changed.",
@@ -65,7 +65,8 @@ final class WhatIfPage {
         result = result(outcome);
       }
     } catch (AdminException e) {
-      answer = Parts.answer(Tone.WARNING, Parts.sentence(e.getMessage()), e.remedy(), Html.NONE);
+      answer =
+          Widgets.answer(Tone.WARNING, Widgets.sentence(e.getMessage()), e.remedy(), Html.NONE);
     }
     return Page.live("What if", all(answer, form(), result));
   }
@@ -93,12 +94,12 @@ final class WhatIfPage {
   private static Html answer(WhatIf outcome) {
     String detail =
         outcome.causes().stream()
-                .map(cause -> "Cause: " + Parts.sentence(cause) + " ")
+                .map(cause -> "Cause: " + Widgets.sentence(cause) + " ")
                 .collect(joining())
             + "Times are estimates. Nothing is changed.";
     if (!outcome.down().isEmpty()) {
-      return Parts.answer(
-          Tone.DOWN, Parts.names(outcome.down()) + " would stay down.", detail, Html.NONE);
+      return Widgets.answer(
+          Tone.DOWN, Widgets.names(outcome.down()) + " would stay down.", detail, Html.NONE);
     }
     List<String> down =
         outcome.after().services().stream()
@@ -106,13 +107,13 @@ final class WhatIfPage {
             .map(Service::id)
             .toList();
     if (!down.isEmpty()) {
-      return Parts.answer(
+      return Widgets.answer(
           Tone.WARNING,
-          Parts.names(down) + " would still be down. No other service would stay down.",
+          Widgets.names(down) + " would still be down. No other service would stay down.",
           detail,
           Html.NONE);
     }
-    return Parts.answer(
+    return Widgets.answer(
         Tone.GOOD,
         outcome.outageMillis().entrySet().stream()
             .max(Map.Entry.comparingByValue())
@@ -120,7 +121,7 @@ final class WhatIfPage {
                 "All services would survive. "
                     + worst.getKey()
                     + " would be back after "
-                    + Parts.duration(worst.getValue())
+                    + Widgets.duration(worst.getValue())
                     + ".")
             .orElse("No service that is meant to run would be interrupted."),
         detail,
@@ -136,9 +137,9 @@ final class WhatIfPage {
             .filter(one -> !one.fenceDevice())
             .map(Service::id)
             .toList();
-    return Parts.cardWith(
+    return Widgets.cardWith(
         "Assumptions",
-        Parts.link("/what-if", "Reset"),
+        Widgets.link("/what-if", "Reset"),
         tag(
             "form.body",
             attr("action", "/what-if"),
@@ -170,7 +171,7 @@ final class WhatIfPage {
                 tag(
                     "span.quiet",
                     "Each other edit of the ",
-                    Parts.link("/configuration", "configuration"),
+                    Widgets.link("/configuration", "configuration"),
                     " shows its plan before it is applied."))));
   }
 
@@ -225,42 +226,43 @@ final class WhatIfPage {
                     .thenComparing(Service::state))
             .toList();
     Html placement =
-        Parts.folded(
+        Widgets.folded(
             changed,
             OPEN_ROWS,
             "service",
             some ->
-                Parts.table(
+                Widgets.table(
                     "Placement",
                     List.of("Service", "Before", "After", "Interruption"),
                     some.stream()
                         .map(one ->
-                            Parts.row(
-                                Parts.serviceLink(one.id()),
+                            Widgets.row(
+                                Widgets.serviceLink(one.id()),
                                 Optional.ofNullable(before.get(one.id())).map(WhatIfPage::place),
                                 place(one),
                                 Optional.ofNullable(outcome.outageMillis().get(one.id()))
-                                    .map(Parts::duration)))));
+                                    .map(Widgets::duration)))));
     return all(
-        Parts.cardWith(
+        Widgets.cardWith(
             "Placement",
             tag("span.quiet", outcome.after().services().size() - changed.size(), " unchanged"),
-            changed.isEmpty() ? Parts.empty("Each service stays where it is.") : placement),
-        Parts.card(
+            changed.isEmpty() ? Widgets.empty("Each service stays where it is.") : placement),
+        Widgets.card(
             "Steps",
-            Words.steps(ServiceStates.of(outcome.plan()).steps(), "The cluster takes no step.")),
-        Parts.card(
+            StateLabels.steps(
+                ServiceStates.of(outcome.plan()).steps(), "The cluster takes no step.")),
+        Widgets.card(
             "Plan",
-            Parts.orReason(
-                () -> Parts.picture("The plan as a graph", PlanPicture.of(outcome.plan(), true)))));
+            Widgets.orReason(() ->
+                Widgets.picture("The plan as a graph", PlanPicture.of(outcome.plan(), true)))));
   }
 
   private static Html place(Service service) {
     return service.state() == ServiceStates.State.RUNNING
-        ? all(Words.where(service))
+        ? all(StateLabels.where(service))
         : all(
-            Parts.state(Words.tone(service.state()), Words.of(service.state())),
+            Widgets.state(StateLabels.tone(service.state()), StateLabels.of(service.state())),
             " ",
-            Words.where(service));
+            StateLabels.where(service));
   }
 }

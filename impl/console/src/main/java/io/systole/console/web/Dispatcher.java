@@ -8,7 +8,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
 import io.systole.console.access.Logins;
 import io.systole.console.http.Events;
-import io.systole.console.http.Incoming;
+import io.systole.console.http.IncomingRequest;
 import io.systole.console.http.Limits;
 import io.systole.console.http.Refusal;
 import io.systole.console.http.Response;
@@ -28,10 +28,10 @@ public final class Dispatcher {
   /** Makes the answer to a request that has failed. */
   @FunctionalInterface
   public interface Failures {
-    Response answer(Incoming incoming, AdminException failure);
+    Response answer(IncomingRequest incoming, AdminException failure);
   }
 
-  private final Site site;
+  private final ConsoleContext site;
   private final ImmutableList<Route> routes;
   private final Failures failures;
   private final Semaphore questions = new Semaphore(Limits.MAX_QUESTIONS, true);
@@ -39,13 +39,13 @@ public final class Dispatcher {
   private final Multiset<String> streams = HashMultiset.create();
 
   /** A request goes to the first route that matches. */
-  public Dispatcher(Site site, ImmutableList<Route> routes, Failures failures) {
+  public Dispatcher(ConsoleContext site, ImmutableList<Route> routes, Failures failures) {
     this.site = site;
     this.routes = routes;
     this.failures = failures;
   }
 
-  public Response answer(Incoming incoming) {
+  public Response answer(IncomingRequest incoming) {
     Response response;
     try {
       Guards.requireOwnSite(site.address(), incoming);
@@ -65,7 +65,7 @@ public final class Dispatcher {
     return Guards.restricted(response);
   }
 
-  private Response route(Incoming incoming) throws AdminException {
+  private Response route(IncomingRequest incoming) throws AdminException {
     String method = incoming.method().equals("HEAD") ? "GET" : incoming.method();
     Set<String> allowed = new TreeSet<>();
     for (Route route : routes) {
@@ -91,7 +91,7 @@ public final class Dispatcher {
         .withHeader("Allow", methods);
   }
 
-  private Optional<Identity> identity(Route route, Incoming incoming) throws AdminException {
+  private Optional<Identity> identity(Route route, IncomingRequest incoming) throws AdminException {
     if (route.kind() == Route.Kind.OPEN) {
       return Optional.empty();
     }

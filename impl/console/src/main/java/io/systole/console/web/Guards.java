@@ -2,7 +2,7 @@ package io.systole.console.web;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.console.http.Incoming;
+import io.systole.console.http.IncomingRequest;
 import io.systole.console.http.Refusal;
 import io.systole.console.http.Response;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,7 @@ final class Guards {
 
   private Guards() {}
 
-  static void requireOwnSite(Address address, Incoming incoming) throws Refusal {
+  static void requireOwnSite(Address address, IncomingRequest incoming) throws Refusal {
     String host = incoming.header("host").orElse("");
     if (!address.accepts(host)) {
       throw new Refusal(

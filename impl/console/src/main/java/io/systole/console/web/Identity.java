@@ -3,7 +3,7 @@ package io.systole.console.web;
 import io.systole.admin.AdminException;
 import io.systole.console.access.Logins;
 import io.systole.console.access.User;
-import io.systole.console.http.Incoming;
+import io.systole.console.http.IncomingRequest;
 import java.util.Optional;
 
 /**
@@ -13,7 +13,8 @@ import java.util.Optional;
  */
 record Identity(User user, String key, boolean isSession) {
 
-  static Optional<Identity> of(Site site, Incoming incoming) throws AdminException {
+  static Optional<Identity> of(ConsoleContext site, IncomingRequest incoming)
+      throws AdminException {
     Optional<String> authorization = incoming.header("authorization");
     if (authorization.isPresent()) {
       String key = authorization.get().replaceFirst("^(?i)Bearer +", "");

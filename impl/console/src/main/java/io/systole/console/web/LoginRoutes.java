@@ -3,7 +3,7 @@ package io.systole.console.web;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.console.http.Fields;
-import io.systole.console.http.Incoming;
+import io.systole.console.http.IncomingRequest;
 import io.systole.console.http.Limits;
 import io.systole.console.http.Response;
 import java.time.Duration;
@@ -23,7 +23,7 @@ public final class LoginRoutes {
   }
 
   /** Redirects a browser to the login form, and afterwards back to the page that it wanted. */
-  public static Response toForm(Incoming incoming) {
+  public static Response toForm(IncomingRequest incoming) {
     return Response.redirect(
         incoming.target().equals("/")
             ? LOGIN

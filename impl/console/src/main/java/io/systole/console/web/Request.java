@@ -9,7 +9,7 @@ import io.systole.admin.rehearse.Rehearsal;
 import io.systole.admin.status.AgentTrace;
 import io.systole.console.access.Logins;
 import io.systole.console.http.Fields;
-import io.systole.console.http.Incoming;
+import io.systole.console.http.IncomingRequest;
 import io.systole.console.http.Limits;
 import io.systole.console.http.Refusal;
 import io.systole.node.secrets.SecretRedactor;
@@ -29,16 +29,16 @@ public final class Request implements AutoCloseable {
 
   private static final int MAX_NOTICES = 100;
 
-  private final Site site;
-  private final Incoming incoming;
+  private final ConsoleContext site;
+  private final IncomingRequest incoming;
   private final ImmutableMap<String, String> segments;
   private final Optional<Identity> identity;
   private final BlockingQueue<String> notices = new LinkedBlockingQueue<>(MAX_NOTICES);
   private Optional<Session> session = Optional.empty();
 
   Request(
-      Site site,
-      Incoming incoming,
+      ConsoleContext site,
+      IncomingRequest incoming,
       ImmutableMap<String, String> segments,
       Optional<Identity> identity) {
     this.site = site;
@@ -47,11 +47,11 @@ public final class Request implements AutoCloseable {
     this.identity = identity;
   }
 
-  public Incoming incoming() {
+  public IncomingRequest incoming() {
     return incoming;
   }
 
-  public Site site() {
+  public ConsoleContext site() {
     return site;
   }
 

@@ -2,6 +2,7 @@ package io.systole.node.journal;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.configuration.ConfigurationDiff;
+import io.systole.kernel.Task;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -130,7 +131,7 @@ public sealed interface ClusterEvent {
       implements ClusterEvent {
 
     public boolean isProbe() {
-      return operation.equals("monitor") && intervalMillis == 0;
+      return Task.of(operation) == Task.MONITOR && intervalMillis == 0;
     }
   }
 

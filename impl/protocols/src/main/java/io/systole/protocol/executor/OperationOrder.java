@@ -7,6 +7,7 @@ import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.options.FailurePolicy;
 import io.systole.kernel.AgentName;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.util.TreeMap;
@@ -127,7 +128,7 @@ public record OperationOrder(
 
   /** Whether the node holds more of the resource afterwards, which no other node may then. */
   public boolean activates() {
-    return !agent.isFenceDevice() && (operation.isStart() || operation.name().equals("promote"));
+    return !agent.isFenceDevice() && (operation.isStart() || operation.task() == Task.PROMOTE);
   }
 
   /** The greatest id of a call that the CIB has of the remote node which this order is about. */

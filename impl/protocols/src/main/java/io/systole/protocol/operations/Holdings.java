@@ -5,7 +5,7 @@ import io.systole.cib.history.Claim;
 import io.systole.cib.history.Claim.Arrival;
 import io.systole.cib.history.Claim.Role;
 import io.systole.cib.history.LedgerEntry;
-import io.systole.cib.history.Sighting;
+import io.systole.cib.history.ObservedRole;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
 import java.util.List;
@@ -91,7 +91,7 @@ public record Holdings(Claims claims, Surroundings around) {
   }
 
   /** A history has changed, but not by an exact result of an open entry. That ends no claim. */
-  Holdings seen(Sighting sighting) {
+  Holdings seen(ObservedRole sighting) {
     return sighting
         .role()
         .map(
@@ -103,7 +103,7 @@ public record Holdings(Claims claims, Surroundings around) {
    * An open entry has an exact result. {@link Guard} has let it begin only after all activations
    * for its node, and the executor only after all earlier calls there.
    */
-  Holdings answered(Sighting sighting) {
+  Holdings answered(ObservedRole sighting) {
     String resource = sighting.resource();
     Holdings next =
         withoutRenamed(sighting).silenced(sighting.node(), claims.ofId(resource)).seen(sighting);
@@ -118,7 +118,7 @@ public record Holdings(Claims claims, Surroundings around) {
   }
 
   /** A clone that was unique has left claims with numbers. Its operations have none any more. */
-  private Holdings withoutRenamed(Sighting sighting) {
+  private Holdings withoutRenamed(ObservedRole sighting) {
     if (!around.allowed().of(sighting.resource()).anonymous()) {
       return this;
     }
@@ -155,7 +155,7 @@ public record Holdings(Claims claims, Surroundings around) {
     return next.silenced(node, next.claims.stream());
   }
 
-  boolean isRefutedBy(Sighting sighting) {
+  boolean isRefutedBy(ObservedRole sighting) {
     return claims.get(sighting.resource(), sighting.node()).filter(sighting::refutes).isPresent();
   }
 

@@ -14,8 +14,8 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.LedgerEntry;
+import io.systole.cib.history.ObservedRole;
 import io.systole.cib.history.RefusedOrder;
-import io.systole.cib.history.Sighting;
 import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
@@ -107,7 +107,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   /** Spec: LedgerNode!ResourceSeen. */
   private static Step<LedgerState, LedgerEffect> seen(
       LedgerState state, LedgerEvent.ResourceSeen seen) {
-    Sighting sighting = seen.sighting();
+    ObservedRole sighting = seen.sighting();
     // That role still counts against a start, so a foreign migration may go on.
     boolean hasLeft = sighting.role().equals(Optional.of(Claim.Role.LEFT));
     boolean answers =

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.LedgerEntry;
-import io.systole.cib.history.Sighting;
+import io.systole.cib.history.ObservedRole;
 import io.systole.kernel.NodeName;
 import java.util.Optional;
 
@@ -38,7 +38,7 @@ public sealed interface LedgerEvent {
    *
    * @param key of the order whose result has changed it
    */
-  record ResourceSeen(Sighting sighting, Optional<TransitionKey> key) implements LedgerEvent {}
+  record ResourceSeen(ObservedRole sighting, Optional<TransitionKey> key) implements LedgerEvent {}
 
   /**
    * The DC asks for the fencing of a node.

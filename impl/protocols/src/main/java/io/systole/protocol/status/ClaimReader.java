@@ -10,8 +10,8 @@ import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
+import io.systole.cib.history.ObservedRole;
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.history.Sighting;
 import io.systole.cib.history.StatusHistories;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
@@ -138,7 +138,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
     return SightingReader.histories(state)
         .filter(history -> !StatusHistories.agentOf(history).isConnection())
         .flatMap(history ->
-            Sighting.last(history)
+            ObservedRole.last(history)
                 .filter(last -> last.task() == Task.MIGRATE_TO)
                 .flatMap(last -> last.element().attribute("migrate_target"))
                 .filter(NodeName::isValid)

@@ -6,7 +6,7 @@ import io.systole.cib.NodeState;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.LedgerSection;
-import io.systole.cib.history.Sighting;
+import io.systole.cib.history.ObservedRole;
 import io.systole.cib.resources.Allowances;
 import io.systole.cib.resources.HoldableIds;
 import io.systole.cib.resources.MigrationTargets;
@@ -101,7 +101,7 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   private Set<String> withResult(NodeName node) {
     return Maps.filterValues(
             SeenResult.resources(cib.nodeState(node)),
-            history -> Sighting.last(history).isPresent())
+            history -> ObservedRole.last(history).isPresent())
         .keySet();
   }
 

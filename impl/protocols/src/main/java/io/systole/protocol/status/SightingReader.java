@@ -4,8 +4,8 @@ import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Claim;
+import io.systole.cib.history.ObservedRole;
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.history.Sighting;
 import io.systole.cib.resources.Allowances;
 import io.systole.cib.resources.IgnoredFailures;
 import io.systole.cib.resources.ResolvedConfiguration;
@@ -47,13 +47,13 @@ public record SightingReader(Cib cib, long nowSeconds) {
             .toList();
     return new PresumedClaims(cib, nowSeconds)
         .forgotten(allowed, heard).stream()
-            .map(
-                one -> new Sighting(one.resource(), one.node(), Optional.of(one.role()), false, ""))
+            .map(one ->
+                new ObservedRole(one.resource(), one.node(), Optional.of(one.role()), false, ""))
             .<LedgerEvent>map(sighting -> new LedgerEvent.ResourceSeen(sighting, Optional.empty()))
             .toList();
   }
 
-  Stream<Sighting> sightings(Element state) {
+  Stream<ObservedRole> sightings(Element state) {
     return sightings(
         state,
         history ->
@@ -61,7 +61,7 @@ public record SightingReader(Cib cib, long nowSeconds) {
                 || !new OperationRecord(history.children().getFirst()).isAbsence());
   }
 
-  private Stream<Sighting> sightings(Element state, Predicate<Element> wanted) {
+  private Stream<ObservedRole> sightings(Element state, Predicate<Element> wanted) {
     return new NodeState(state)
         .name().stream()
             .flatMap(node ->
@@ -70,8 +70,8 @@ public record SightingReader(Cib cib, long nowSeconds) {
                     .flatMap(history -> sighting(node, history).stream()));
   }
 
-  private Optional<Sighting> sighting(NodeName node, Element history) {
-    return Sighting.of(
+  private Optional<ObservedRole> sighting(NodeName node, Element history) {
+    return ObservedRole.of(
         node,
         history,
         operation ->

@@ -18,7 +18,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.LedgerEntry;
-import io.systole.cib.history.Sighting;
+import io.systole.cib.history.ObservedRole;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import java.util.Optional;
@@ -276,7 +276,7 @@ class LedgerTest {
   }
 
   private static LedgerEvent seen(Optional<Claim.Role> role, Optional<TransitionKey> key) {
-    return new LedgerEvent.ResourceSeen(new Sighting("a", N1, role, true, ""), key);
+    return new LedgerEvent.ResourceSeen(new ObservedRole("a", N1, role, true, ""), key);
   }
 
   private static LedgerEvent ended(Ending ending) {

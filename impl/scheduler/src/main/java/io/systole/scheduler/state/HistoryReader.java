@@ -1,6 +1,6 @@
 package io.systole.scheduler.state;
 
-import io.systole.cib.history.Sighting;
+import io.systole.cib.history.ObservedRole;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,7 +68,7 @@ final class HistoryReader {
 
   private void readResource(Node node, RecordedHistory history, int absence) {
     List<HistoryEntry> entries = history.entries();
-    if (entries.isEmpty() && history.xml().has(Sighting.CLAIM)) {
+    if (entries.isEmpty() && history.xml().has(ObservedRole.CLAIM)) {
       node.claimed.add(history.name());
       if (!owners.knows(history.name())) {
         Resource _ = resources.addOrphan(history.xml());

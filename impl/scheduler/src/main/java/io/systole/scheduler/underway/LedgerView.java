@@ -9,8 +9,8 @@ import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
+import io.systole.cib.history.ObservedRole;
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.history.Sighting;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
@@ -140,7 +140,7 @@ public final class LedgerView {
 
   private boolean isLastAndEmpty(LedgerEntry probe) {
     LedgerEntry.Call call = probe.call();
-    return Sighting.last(StatusHistories.of(present.cib(), call.resource(), call.node()))
+    return ObservedRole.last(StatusHistories.of(present.cib(), call.resource(), call.node()))
         .filter(last -> last.isOf(probe.key()) && last.rc() == OcfResult.NOT_RUNNING)
         .isPresent();
   }
@@ -251,7 +251,7 @@ public final class LedgerView {
     }
     String inUse = claim.digest().isEmpty() ? digestOfSource(claim) : claim.digest();
     Digests digests = digests();
-    return Sighting.last(history)
+    return ObservedRole.last(history)
         .filter(last -> last.task() == Task.MONITOR && last.rc() == OcfResult.OK)
         .map(OperationRecord::element)
         .filter(probe -> !inUse.isEmpty() && !probe.attribute("op-digest", "").equals(inUse))
@@ -273,8 +273,8 @@ public final class LedgerView {
     return present.nodes().stream()
         .filter(node -> !node.isMember() && NodeName.isValid(node.name()))
         .map(node -> StatusHistories.of(present.cib(), claim.resource(), new NodeName(node.name())))
-        .filter(history -> history.has(Sighting.CLAIM))
-        .flatMap(history -> Sighting.last(history).stream())
+        .filter(history -> history.has(ObservedRole.CLAIM))
+        .flatMap(history -> ObservedRole.last(history).stream())
         .filter(last -> last.task() == Task.MONITOR && last.rc() == OcfResult.NOT_RUNNING)
         .map(last -> last.element().attribute("op-digest", ""))
         .findFirst()

@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.LedgerEntry;
-import io.systole.cib.history.Sighting;
+import io.systole.cib.history.ObservedRole;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
@@ -99,9 +99,9 @@ public record Migration(
   /** After a new connection, a source only reports that it may hold the resource. */
   private boolean mayHaveStayed(LedgerView underWay) {
     return entry(Task.MIGRATE_TO).filter(to -> to.stage() == LedgerEntry.Stage.DONE).isPresent()
-        && Sighting.of(
+        && ObservedRole.of(
                 source, StatusHistories.of(underWay.present().cib(), resource, source), _ -> false)
-            .flatMap(Sighting::role)
+            .flatMap(ObservedRole::role)
             .filter(role -> role != Claim.Role.LEFT)
             .isPresent();
   }

@@ -2,8 +2,8 @@ package io.systole.scheduler.underway;
 
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.history.Claim;
+import io.systole.cib.history.ObservedRole;
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.history.Sighting;
 import io.systole.cib.history.StatusHistories;
 import io.systole.cib.resources.IgnoredFailures;
 import io.systole.cib.resources.ResolvedConfiguration;
@@ -147,7 +147,7 @@ public record OpenClaims(
         && (!mayLoseWitness(claim) || isActive(claim, history))) {
       return;
     }
-    Open open = new Open(claim, resource.get(), node, Sighting.last(history).isPresent());
+    Open open = new Open(claim, resource.get(), node, ObservedRole.last(history).isPresent());
     if (underWay.isDown(claim.node())) {
       // A fencing ends no claim that a migration may still reach.
       if (resource.get().needsFencing() && claim.sender().isEmpty()) {
@@ -188,7 +188,7 @@ public record OpenClaims(
    */
   private static boolean hasSentUnseen(Claim claim, Element history) {
     return claim.role() != Claim.Role.LEFT
-        && Sighting.last(history)
+        && ObservedRole.last(history)
             .filter(last -> last.task() == Task.MIGRATE_TO && last.isAsExpected())
             .isPresent();
   }
@@ -203,7 +203,7 @@ public record OpenClaims(
 
   /** Adds a claim that a failure has left, unless the recovery from that failure ends it. */
   private void addFailed(Open open, Element history) {
-    OperationRecord last = Sighting.last(history).orElseThrow();
+    OperationRecord last = ObservedRole.last(history).orElseThrow();
     Optional<Resource> active =
         underWay.subjects().named(open.claim.resource()).stream()
             .filter(one -> one.status().running().contains(open.node))
@@ -232,16 +232,18 @@ public record OpenClaims(
   }
 
   private static boolean isActive(Claim claim, Element history) {
-    return Sighting.of(claim.node(), history, _ -> false).flatMap(Sighting::role).isPresent();
+    return ObservedRole.of(claim.node(), history, _ -> false)
+        .flatMap(ObservedRole::role)
+        .isPresent();
   }
 
   /** A probe would hide a failure or a migration, which the plan recovers from in its own way. */
   private static boolean asksForProbe(LedgerView underWay, Open open, Element history) {
     ClusterState present = underWay.present();
-    return switch (Sighting.last(history).map(OperationRecord::task).orElse(Task.OTHER)) {
+    return switch (ObservedRole.last(history).map(OperationRecord::task).orElse(Task.OTHER)) {
       case MIGRATE_TO, MIGRATE_FROM -> false;
       case MONITOR, STOP, DEMOTE ->
-          Sighting.of(
+          ObservedRole.of(
                   open.claim.node(),
                   history,
                   operation ->

@@ -5,8 +5,8 @@ import com.google.common.collect.Tables;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.LedgerEntry;
+import io.systole.cib.history.ObservedRole;
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.history.Sighting;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
@@ -152,7 +152,7 @@ public final class Projection {
     change(
         call(open),
         open.claim().node(),
-        history -> history.withChildren(List.of()).with(Sighting.CLAIM, "started"));
+        history -> history.withChildren(List.of()).with(ObservedRole.CLAIM, "started"));
   }
 
   private void assumeActive(OpenClaims.Open open) {

@@ -6,7 +6,7 @@ import com.google.common.base.Splitter;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.LedgerEntry;
-import io.systole.cib.history.Sighting;
+import io.systole.cib.history.ObservedRole;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
@@ -66,7 +66,7 @@ final class LedgerCib {
             Element.of("primitive", "class", "ocf", "provider", "test", "type", "plain"));
     LedgerEntry.Call call = new LedgerEntry.Call(resource, agent, "start", 0, name, name);
     edits.add(
-        whole -> StatusHistories.edit(whole, call, one -> one.with(Sighting.CLAIM, "started")));
+        whole -> StatusHistories.edit(whole, call, one -> one.with(ObservedRole.CLAIM, "started")));
     return this;
   }
 

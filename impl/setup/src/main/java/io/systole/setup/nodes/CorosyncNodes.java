@@ -53,7 +53,7 @@ record CorosyncNodes(CorosyncText text) {
    *
    * @param highestId the highest id that the CIB has for another node
    */
-  CorosyncNodes with(Setup.Place place, int highestId) throws AdminException {
+  CorosyncNodes with(NewClusterSettings.Place place, int highestId) throws AdminException {
     Optional<CorosyncConf.Node> known = node(place.node().value());
     if (known.isPresent()) {
       if (!known.get().addresses().equals(place.addresses())
@@ -167,7 +167,7 @@ record CorosyncNodes(CorosyncText text) {
         .findFirst();
   }
 
-  private void checkAddresses(Setup.Place place) throws AdminException {
+  private void checkAddresses(NewClusterSettings.Place place) throws AdminException {
     for (CorosyncConf.Node node : text.nodes()) {
       if (node.addresses().size() != place.addresses().size()) {
         throw AdminException.usage(

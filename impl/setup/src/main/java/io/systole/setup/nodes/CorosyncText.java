@@ -75,7 +75,7 @@ final class CorosyncText {
   }
 
   /** Appends a node, with the indentation and the link numbers of the last node. */
-  CorosyncText withNode(Setup.Place place, long id) throws AdminException {
+  CorosyncText withNode(NewClusterSettings.Place place, long id) throws AdminException {
     Span last = last("nodelist.node");
     String outer = indent(lines.get(last.open()));
     String inner = innerIndent(last);

@@ -58,7 +58,8 @@ public final class NodeAddition {
    * @param force whether the files of another cluster on the node's machine are replaced
    * @param limit the longest wait for the node
    */
-  public record Request(Setup.Place place, boolean standby, boolean force, Duration limit) {}
+  public record Request(
+      NewClusterSettings.Place place, boolean standby, boolean force, Duration limit) {}
 
   public NodeAddition(Session session, NodeMachine.Finder machines, Request request) {
     this.session = session;

@@ -56,7 +56,7 @@ public record NodePackage(Path file, String digest) {
   }
 
   /** Copies the package to a node, and fails unless the node could install it. */
-  public void send(Steps steps, Shell node) throws AdminException {
+  public void send(DetachedStepRunner steps, Shell node) throws AdminException {
     steps.run(node, "mkdir -p " + FOLDER);
     String _ =
         node.must(
@@ -67,7 +67,7 @@ public record NodePackage(Path file, String digest) {
   }
 
   /** Stops Systole, installs the package, and starts Systole even if the installation failed. */
-  public void install(Steps steps, Shell node) throws AdminException {
+  public void install(DetachedStepRunner steps, Shell node) throws AdminException {
     steps.run(
         node,
         "systemctl stop systole; status=0; "

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param key a file with another node's Corosync key; if empty, the node keeps or makes a key
  * @param force whether existing files are replaced
  */
-public record NodeSetup(Setup setup, Path root, Optional<Path> key, boolean force) {
+public record NodeSetup(NewClusterSettings setup, Path root, Optional<Path> key, boolean force) {
 
   private static final int KEY_BYTES = 256;
 

@@ -45,7 +45,7 @@ public record RollingUpdate(Session session, NodePackage software, Duration limi
 
   public void run(Consumer<String> progress) throws AdminException {
     // Wait for a step that a killed earlier run may have left running on this node.
-    Steps steps = new Steps(progress);
+    DetachedStepRunner steps = new DetachedStepRunner(progress);
     steps.run(NodeShell.local(NodeShell.LONG), "true");
     List<Node> open = remaining();
     for (Node node : open) {
@@ -57,7 +57,7 @@ public record RollingUpdate(Session session, NodePackage software, Duration limi
     }
   }
 
-  private void update(Node node, Steps steps) throws AdminException {
+  private void update(Node node, DetachedStepRunner steps) throws AdminException {
     Drain drain = new Drain(session, node.name(), limit);
     // A node that the administrator has put in standby stays in standby.
     boolean returns = is(node, DRAINED) || !node.standby();

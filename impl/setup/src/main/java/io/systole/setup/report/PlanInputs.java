@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.Redaction;
 import io.systole.admin.snapshots.Archive;
-import io.systole.admin.snapshots.Kept;
 import io.systole.admin.snapshots.Replay;
+import io.systole.admin.snapshots.SnapshotEntry;
 import io.systole.admin.timeline.EventTexts;
 import io.systole.admin.timeline.TimeSpan;
 import io.systole.cib.history.RunningOperations;
@@ -48,7 +48,7 @@ final class PlanInputs {
   /** The files' texts by name. Beyond about {@code maxChars}, the oldest plans are left out. */
   static ImmutableMap<String, String> collect(
       Archive archive, TimeSpan span, Redaction redaction, long maxChars) throws AdminException {
-    List<Kept> plans =
+    List<SnapshotEntry> plans =
         archive.list(
             new SnapshotQuery(
                 SnapshotQuery.span(span.from().toEpochMilli(), span.to().toEpochMilli()),
@@ -57,10 +57,10 @@ final class PlanInputs {
                 SnapshotQuery.Order.NEWEST_FIRST,
                 MAX_PLANS + 1));
     PlanInputs inputs = new PlanInputs(archive, redaction);
-    Map<Kept, byte[]> fetched = inputs.fetch(plans, maxChars);
+    Map<SnapshotEntry, byte[]> fetched = inputs.fetch(plans, maxChars);
     long left = maxChars;
     int taken = 0;
-    for (Map.Entry<Kept, byte[]> one : fetched.entrySet()) {
+    for (Map.Entry<SnapshotEntry, byte[]> one : fetched.entrySet()) {
       left -= inputs.add(one.getKey(), one.getValue(), left);
       if (left < 0) {
         break;
@@ -83,10 +83,11 @@ final class PlanInputs {
   }
 
   /** Fetches the plans and learns all secrets first: a failure may quote an older password. */
-  private Map<Kept, byte[]> fetch(List<Kept> plans, long maxChars) throws AdminException {
-    Map<Kept, byte[]> fetched = new LinkedHashMap<>();
+  private Map<SnapshotEntry, byte[]> fetch(List<SnapshotEntry> plans, long maxChars)
+      throws AdminException {
+    Map<SnapshotEntry, byte[]> fetched = new LinkedHashMap<>();
     long chars = 0;
-    for (Kept plan : plans) {
+    for (SnapshotEntry plan : plans) {
       if (chars > maxChars || fetched.size() >= MAX_PLANS) {
         break;
       }
@@ -102,7 +103,7 @@ final class PlanInputs {
   }
 
   /** Adds the file if it fits, and returns its size. */
-  private int add(Kept plan, byte[] packed, long room) {
+  private int add(SnapshotEntry plan, byte[] packed, long room) {
     Snapshot snapshot = archive.unpacked(plan, packed).orElseThrow();
     Element cib = masked(snapshot, redaction);
     String text = Xml.writeIndented(cib);

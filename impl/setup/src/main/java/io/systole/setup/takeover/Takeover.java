@@ -15,7 +15,7 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.NvPair;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.Resource;
-import io.systole.setup.nodes.Steps;
+import io.systole.setup.nodes.DetachedStepRunner;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Duration;
@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Carries out the steps of a {@link Journal}. Both directions work alike, since both managers have
- * the same commands. The commands on the PATH belong to the node's current manager.
+ * Carries out the steps of a {@link TakeoverJournal}. Both directions work alike, since both
+ * managers have the same commands. The commands on the PATH belong to the node's current manager.
  */
 public record Takeover(
     Consumer<String> progress, Shell here, ImmutableList<NodeShell> nodes, boolean force) {
@@ -58,12 +58,14 @@ public record Takeover(
   private static final Pattern OWN =
       Pattern.compile("shutdown|terminate|#feature-set|#health-systole.*");
 
-  public void run(Journal begun) throws AdminException {
-    Journal journal = begun;
-    for (journal.store(); journal.next() != Journal.Step.DONE; journal.store()) {
+  public void run(TakeoverJournal begun) throws AdminException {
+    TakeoverJournal journal = begun;
+    for (journal.store(); journal.next() != TakeoverJournal.Step.DONE; journal.store()) {
       progress.accept("step: " + Ascii.toLowerCase(journal.next().name()));
       take(journal);
-      journal = journal.advanced(journal.next() == Journal.Step.FREEZE ? frozen() : journal.cib());
+      journal =
+          journal.advanced(
+              journal.next() == TakeoverJournal.Step.FREEZE ? frozen() : journal.cib());
     }
   }
 
@@ -71,7 +73,7 @@ public record Takeover(
    * Runs the next step, with retries. A command can fail while a node's daemons restart. Since
    * nothing is recovered meanwhile, the step is then repeated when that node is back.
    */
-  void take(Journal journal) throws AdminException {
+  void take(TakeoverJournal journal) throws AdminException {
     Stopwatch since = Stopwatch.createStarted();
     for (int attempt = 1; ; attempt++) {
       try {
@@ -90,11 +92,11 @@ public record Takeover(
     }
   }
 
-  private void attempt(Journal journal) throws AdminException {
+  private void attempt(TakeoverJournal journal) throws AdminException {
     switch (journal.next()) {
       case FREEZE, REFREEZE -> maintain(true);
-      case STOP -> onAll(Manager.STOP_BOTH);
-      case PREPARE -> onAll(journal.to().prepare(Journal.FOLDER.resolve(journal.id())));
+      case STOP -> onAll(ClusterManager.STOP_BOTH);
+      case PREPARE -> onAll(journal.to().prepare(TakeoverJournal.FOLDER.resolve(journal.id())));
       case START -> {
         onAll("systemctl enable --now " + journal.to().unit());
         awaitNodes();
@@ -131,18 +133,18 @@ public record Takeover(
 
   private void onAll(String script) throws AdminException {
     for (NodeShell node : nodes) {
-      new Steps(progress).run(node, script);
+      new DetachedStepRunner(progress).run(node, script);
     }
   }
 
   /** Loads the status first, so that the first plan knows scores, fail counts and tickets. */
-  private void load(Journal journal) throws AdminException {
+  private void load(TakeoverJournal journal) throws AdminException {
     String _ = here.must("sh -e", Shell.bytes(statusScript(journal.cib())));
     configure(configuration(journal));
   }
 
   /** Connects to the remote nodes, has them probed, and freezes the cluster again. */
-  private void connect(Journal journal) throws AdminException {
+  private void connect(TakeoverJournal journal) throws AdminException {
     Element frozen = configuration(journal);
     configure(frozen);
     String _ = here.must(WAIT);
@@ -154,7 +156,7 @@ public record Takeover(
   }
 
   /** The CIB in maintenance mode, adapted for the new manager. */
-  private Element configuration(Journal journal) throws AdminException {
+  private Element configuration(TakeoverJournal journal) throws AdminException {
     String version =
         Services.present(here.document(QUERY)).options().text(ClusterOption.DC_VERSION);
     return TakeoverChecks.withOptions(
@@ -228,7 +230,7 @@ public record Takeover(
         .toList();
   }
 
-  private void compare(Journal journal) throws AdminException {
+  private void compare(TakeoverJournal journal) throws AdminException {
     List<String> differences = differences(journal);
     if (!differences.isEmpty()) {
       // A node may have been offline during the first comparison.
@@ -248,7 +250,7 @@ public record Takeover(
     }
   }
 
-  private List<String> differences(Journal journal) throws AdminException {
+  private List<String> differences(TakeoverJournal journal) throws AdminException {
     String _ = here.must(WAIT);
     return TakeoverChecks.differences(journal.cib(), here.document(QUERY));
   }

@@ -33,7 +33,7 @@ public final class TakeoverChecks {
   private TakeoverChecks() {}
 
   /** The obstacles that the CIB shows before a takeover begins. */
-  public static List<String> obstacles(Element cib, Manager to) {
+  public static List<String> obstacles(Element cib, ClusterManager to) {
     ClusterState cluster = Services.present(cib);
     List<String> found = new ArrayList<>();
     for (Node node : cluster.nodes()) {
@@ -51,7 +51,7 @@ public final class TakeoverChecks {
         found.add("the connection to " + resource.id() + " is not managed, so it would stay down");
       }
     }
-    if (to == Manager.PACEMAKER && cluster.options().is(ClusterOption.HAVE_WATCHDOG)) {
+    if (to == ClusterManager.PACEMAKER && cluster.options().is(ClusterOption.HAVE_WATCHDOG)) {
       found.add("the cluster uses Systole's watchdog, which nobody would feed for Pacemaker");
     }
     if (sets(cib)
@@ -65,7 +65,7 @@ public final class TakeoverChecks {
         .filter(Resource::isPrimitive)
         .forEach(
             resource -> obstacle(resource).ifPresent(why -> found.add(resource.id() + " " + why)));
-    if (to == Manager.SYSTOLE) {
+    if (to == ClusterManager.SYSTOLE) {
       Verdict.of("", cib, false).findings().stream()
           .filter(Finding::isError)
           .forEach(finding -> found.add(finding.toString()));

@@ -59,7 +59,7 @@ final class CorosyncNodesTest {
     CorosyncNodes left = setUp("a=10.0.0.1,b=10.0.0.2,c=10.0.0.3").without("c").without("b");
     assertEquals(4, add(left, "c=10.0.0.3").node("c").orElseThrow().id());
     assertEquals(1, text(left).lines().filter(line -> line.contains("Highest")).count());
-    Setup.Place place = Setup.places("d=10.0.0.4").getFirst();
+    NewClusterSettings.Place place = NewClusterSettings.places("d=10.0.0.4").getFirst();
     assertEquals(10, left.with(place, 9).node("d").orElseThrow().id());
   }
 
@@ -146,7 +146,7 @@ final class CorosyncNodesTest {
 
   @Test
   void theIdsEndAtTheLimitOfTheTransport() throws Exception {
-    Setup.Place place = Setup.places("c=10.0.0.3").getFirst();
+    NewClusterSettings.Place place = NewClusterSettings.places("c=10.0.0.3").getFirst();
     assertEquals(65_535, byHand("").with(place, 65_534).node("c").orElseThrow().id());
     for (int highest : List.of(65_535, Integer.MAX_VALUE)) {
       assertThrows(AdminException.class, () -> byHand("").with(place, highest));
@@ -262,12 +262,13 @@ final class CorosyncNodesTest {
   }
 
   private static CorosyncNodes setUp(String nodes) throws AdminException {
-    Setup setup = new Setup("shop", new NodeName("a"), Setup.places(nodes), 1000);
+    NewClusterSettings setup =
+        new NewClusterSettings("shop", new NodeName("a"), NewClusterSettings.places(nodes), 1000);
     return CorosyncNodes.of(setup.corosyncConf().getBytes(ISO_8859_1));
   }
 
   private static CorosyncNodes add(CorosyncNodes membership, String place) throws AdminException {
-    return membership.with(Setup.places(place).getFirst(), 0);
+    return membership.with(NewClusterSettings.places(place).getFirst(), 0);
   }
 
   private static String text(CorosyncNodes membership) {

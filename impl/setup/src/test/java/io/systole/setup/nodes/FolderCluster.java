@@ -62,7 +62,9 @@ final class FolderCluster extends SimulatedCluster {
     machine(node)
         .put(
             CONF,
-            new Setup(cluster, new NodeName(node), Setup.places(places), 1000).corosyncConf(),
+            new NewClusterSettings(
+                    cluster, new NodeName(node), NewClusterSettings.places(places), 1000)
+                .corosyncConf(),
             "rw-r--r--");
     machine(node).put("/etc/corosync/authkey", "the key", "r--------");
   }
@@ -113,7 +115,8 @@ final class FolderCluster extends SimulatedCluster {
     return new NodeAddition(
             this,
             this::reach,
-            new NodeAddition.Request(Setup.places(THREE).getLast(), standby, force, Duration.ZERO))
+            new NodeAddition.Request(
+                NewClusterSettings.places(THREE).getLast(), standby, force, Duration.ZERO))
         .plan();
   }
 

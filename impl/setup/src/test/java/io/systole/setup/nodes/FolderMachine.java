@@ -37,7 +37,9 @@ public record FolderMachine(String name, Path root) {
   /** The node a of a cluster of a and b, with accounts, a certificate and SBD. */
   public static FolderMachine first(Path folder) throws IOException, AdminException {
     FolderMachine machine = installed(folder, "a", "10.0.0.1");
-    Setup setup = new Setup("shop", new NodeName("a"), Setup.places("a=10.0.0.1,b=10.0.0.2"), 1000);
+    NewClusterSettings setup =
+        new NewClusterSettings(
+            "shop", new NodeName("a"), NewClusterSettings.places("a=10.0.0.1,b=10.0.0.2"), 1000);
     machine.put("/etc/corosync/corosync.conf", setup.corosyncConf(), "rw-r--r--");
     machine.put("/etc/corosync/authkey", "the key", "r--------");
     machine.put("/etc/corosync/qdevice/net/nssdb/key4.db", "of the device", "rw-rw----");

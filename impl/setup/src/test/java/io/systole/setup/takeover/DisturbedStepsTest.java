@@ -38,7 +38,8 @@ final class DisturbedStepsTest {
     "COMPARE, --wait",
     "THAW, maintenance-mode"
   })
-  void aStepIsRepeatedWhenTheNodesAreBack(Journal.Step step, String command) throws Exception {
+  void aStepIsRepeatedWhenTheNodesAreBack(TakeoverJournal.Step step, String command)
+      throws Exception {
     failing.addAll(List.of(command, command));
     take(step);
     assertEquals(3, count(command));
@@ -49,21 +50,21 @@ final class DisturbedStepsTest {
   @Test
   void aLastingFailureEndsTheTakeover() {
     failing.addAll(Collections.nCopies(10, "--replace"));
-    assertThrows(AdminException.class, () -> take(Journal.Step.LOAD));
+    assertThrows(AdminException.class, () -> take(TakeoverJournal.Step.LOAD));
     assertEquals(4, count("--replace"));
   }
 
   @Test
   void nodesThatDoNotJoinAreAwaitedOnce() {
     failing.add(AWAIT);
-    assertThrows(AdminException.class, () -> take(Journal.Step.START));
+    assertThrows(AdminException.class, () -> take(TakeoverJournal.Step.START));
     assertEquals(1, count(AWAIT));
   }
 
   @Test
   void aNodeThatWasAwayIsNoDifference() throws Exception {
     cibs.add(Xml.write(SampleCluster.cib(SampleCluster.A_IS_LOST)));
-    take(Journal.Step.COMPARE);
+    take(TakeoverJournal.Step.COMPARE);
     assertEquals(1, count(AWAIT));
     assertEquals("", printed.toString(UTF_8));
   }
@@ -71,16 +72,17 @@ final class DisturbedStepsTest {
   @Test
   void aLastingDifferenceIsToldOnce() throws Exception {
     cibs.addAll(Collections.nCopies(10, Xml.write(SampleCluster.cib("start -> stop"))));
-    AdminException refusal = assertThrows(AdminException.class, () -> take(Journal.Step.COMPARE));
+    AdminException refusal =
+        assertThrows(AdminException.class, () -> take(TakeoverJournal.Step.COMPARE));
     assertEquals(AdminException.Kind.UNSAFE, refusal.kind());
     assertEquals(
         1, printed.toString(UTF_8).lines().filter("no longer found: web on a"::equals).count());
   }
 
-  private void take(Journal.Step step) throws Exception {
+  private void take(TakeoverJournal.Step step) throws Exception {
     PrintStream out = new PrintStream(printed, true, UTF_8);
     new Takeover(out::println, (script, _) -> answer(script), ImmutableList.of(), false)
-        .take(new Journal(Manager.SYSTOLE, step, "x", false, SampleCluster.cib("")));
+        .take(new TakeoverJournal(ClusterManager.SYSTOLE, step, "x", false, SampleCluster.cib("")));
   }
 
   private Shell.Result answer(String script) {

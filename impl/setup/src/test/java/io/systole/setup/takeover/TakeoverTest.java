@@ -21,7 +21,7 @@ final class TakeoverTest {
   @Test
   void aSettledClusterCanBeHandedOver() throws Exception {
     Element cib = SampleCluster.cib("option maintenance-mode=true");
-    assertEquals(List.of(), TakeoverChecks.obstacles(cib, Manager.SYSTOLE));
+    assertEquals(List.of(), TakeoverChecks.obstacles(cib, ClusterManager.SYSTOLE));
     assertEquals(List.of(), TakeoverChecks.differences(cib, cib));
   }
 
@@ -36,15 +36,17 @@ final class TakeoverTest {
           not configured | primitive id='web' -> primitive id='other'
           """)
   void anObstacleIsNamed(String words, String changes) throws Exception {
-    String found = TakeoverChecks.obstacles(SampleCluster.cib(changes), Manager.SYSTOLE).toString();
+    String found =
+        TakeoverChecks.obstacles(SampleCluster.cib(changes), ClusterManager.SYSTOLE).toString();
     assertTrue(found.contains(words), found);
   }
 
   @Test
   void aWatchdogAndDlmDoNotStopTheWayToSystole() throws Exception {
     Element cib = SampleCluster.cib("option have-watchdog=true & Dummy -> controld");
-    assertEquals(List.of(), TakeoverChecks.obstacles(cib, Manager.SYSTOLE));
-    assertTrue(TakeoverChecks.obstacles(cib, Manager.PACEMAKER).toString().contains("watchdog"));
+    assertEquals(List.of(), TakeoverChecks.obstacles(cib, ClusterManager.SYSTOLE));
+    assertTrue(
+        TakeoverChecks.obstacles(cib, ClusterManager.PACEMAKER).toString().contains("watchdog"));
   }
 
   @Test
@@ -81,10 +83,12 @@ final class TakeoverTest {
     "COMPARE, STOP",
     "THAW, FREEZE"
   })
-  void theWayBackStopsOnlyAFrozenManager(Journal.Step reached, Journal.Step first) {
+  void theWayBackStopsOnlyAFrozenManager(TakeoverJournal.Step reached, TakeoverJournal.Step first) {
     assertEquals(
         first,
-        new Journal(Manager.SYSTOLE, reached, "x", false, Element.of("cib")).reversed().next());
+        new TakeoverJournal(ClusterManager.SYSTOLE, reached, "x", false, Element.of("cib"))
+            .reversed()
+            .next());
   }
 
   @ParameterizedTest

@@ -44,8 +44,8 @@ final class CibUpgradeCommand implements Command {
     context.noArguments(line);
     CibAccess access = context.cib();
     Element cib = access.query("");
-    Upgraded upgraded = Upgrading.upgrade("the cluster's CIB", cib);
-    Upgrading.report(upgraded, context.terminal());
+    Upgraded upgraded = CibUpgrades.upgrade("the cluster's CIB", cib);
+    CibUpgrades.report(upgraded, context.terminal());
     if (upgraded.isChanged() && line.hasOption("dry-run")) {
       Element edit = Element.of("replace", "section", "").plus(upgraded.result());
       return ChangeOutput.preview(
@@ -60,7 +60,7 @@ final class CibUpgradeCommand implements Command {
       throw AdminException.usage(
           kept + " is there already, and is not overwritten", "Name another file with --keep.");
     }
-    Upgrading.write(kept, Xml.writeIndented(cib));
+    CibUpgrades.write(kept, Xml.writeIndented(cib));
     Element change =
         // A concurrent change of the status is no conflict, since the status is kept.
         Element.of("change", "if-version", configuration(cib) + ".0")

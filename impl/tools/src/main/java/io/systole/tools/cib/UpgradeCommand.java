@@ -38,7 +38,7 @@ public final class UpgradeCommand implements Command {
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     String file = context.oneArgument(line, "FILE");
     Upgraded upgraded = upgraded(file);
-    Upgrading.report(upgraded, context.terminal());
+    CibUpgrades.report(upgraded, context.terminal());
     String output = line.getOptionValue("output");
     if (output == null) {
       context.terminal().document(upgraded.text());
@@ -46,7 +46,7 @@ public final class UpgradeCommand implements Command {
       throw AdminException.usage(
           "--output would overwrite the original", "Name another file with --output.");
     } else {
-      Upgrading.write(Path.of(output), upgraded.text());
+      CibUpgrades.write(Path.of(output), upgraded.text());
     }
     return ExitCode.OK;
   }
@@ -58,7 +58,7 @@ public final class UpgradeCommand implements Command {
     } catch (XmlException e) {
       throw CibCommands.malformed(file, e);
     } catch (UpgradeRefused e) {
-      throw Upgrading.refused(file.equals("-") ? "standard input" : file, e);
+      throw CibUpgrades.refused(file.equals("-") ? "standard input" : file, e);
     }
   }
 }

@@ -56,7 +56,7 @@ final class BackupCommand implements Command {
             && !line.hasOption("no-store")
             && context.configuration().coordination().isPresent();
     Terminal terminal = context.terminal();
-    if (Procedures.isDryRun(line)) {
+    if (ClusterProcedureOutput.isDryRun(line)) {
       backup.secrets().forEach(secret -> terminal.line(secret.toString()));
       for (NodeFiles node : backup.nodes()) {
         node.files().forEach(one -> terminal.line(node.node() + ": " + one));
@@ -71,7 +71,7 @@ final class BackupCommand implements Command {
         BackupArchive.write(backup, file, line.hasOption("force"));
       }
     }
-    Procedures.conclude(terminal, line, file + " has " + summary(backup));
+    ClusterProcedureOutput.conclude(terminal, line, file + " has " + summary(backup));
     return ExitCode.OK;
   }
 

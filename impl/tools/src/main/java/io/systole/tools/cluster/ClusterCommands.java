@@ -47,7 +47,7 @@ public final class ClusterCommands {
       return new Usage("cluster " + verb, "", summary)
           .description("Runs " + systemctl() + " for the units " + first + " and " + second + ".")
           .example("", verb + "s both units")
-          .option(Procedures.dryRun());
+          .option(ClusterProcedureOutput.dryRun());
     }
 
     private static Optional<NodeProcess> running(Context context) {
@@ -65,12 +65,12 @@ public final class ClusterCommands {
       Optional<NodeProcess> leaving = verb.equals("stop") ? running(context) : Optional.empty();
       List<String> command = new ArrayList<>(List.of(systemctl().split(" ", -1)));
       command.addAll(List.of(first + ".service", second + ".service"));
-      if (Procedures.isDryRun(line)) {
+      if (ClusterProcedureOutput.isDryRun(line)) {
         context.terminal().line(String.join(" ", command));
         if (leaving.isPresent()) {
-          Procedures.printDrain(context, leaving.get().name());
+          ClusterProcedureOutput.printDrain(context, leaving.get().name());
         }
-        Procedures.conclude(context.terminal(), line, "");
+        ClusterProcedureOutput.conclude(context.terminal(), line, "");
         return ExitCode.OK;
       }
       if (leaving.isPresent()) {

@@ -2,10 +2,10 @@ package io.systole.tools.cluster;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.setup.nodes.NewClusterSettings;
 import io.systole.setup.nodes.NodeAddition;
 import io.systole.setup.nodes.NodeMachine;
 import io.systole.setup.nodes.Procedure;
-import io.systole.setup.nodes.Setup;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
@@ -29,17 +29,18 @@ final class NodeAddCommand implements Command {
         .example("node4=192.0.2.14", "adds node4")
         .flag("standby", "Let the node begin in standby.")
         .flag("force", "Replace the files of another cluster on the machine.")
-        .option(Procedures.dryRun())
-        .option(Procedures.timeout());
+        .option(ClusterProcedureOutput.dryRun())
+        .option(ClusterProcedureOutput.timeout());
   }
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    ImmutableList<Setup.Place> places = Setup.places(context.oneArgument(line, "NAME=ADDRESS"));
+    ImmutableList<NewClusterSettings.Place> places =
+        NewClusterSettings.places(context.oneArgument(line, "NAME=ADDRESS"));
     if (places.size() > 1) {
       throw AdminException.usage("several nodes are given", "Add one node after another.");
     }
-    Setup.Place place = places.getFirst();
+    NewClusterSettings.Place place = places.getFirst();
     NodeAddition.Request request =
         new NodeAddition.Request(
             place,
@@ -52,8 +53,9 @@ final class NodeAddCommand implements Command {
       context.terminal().line(place.node() + " is a node of the cluster already");
       return ExitCode.OK;
     }
-    Procedures.follow(procedure, context.terminal(), line);
-    Procedures.conclude(context.terminal(), line, place.node() + " has joined the cluster");
+    ClusterProcedureOutput.follow(procedure, context.terminal(), line);
+    ClusterProcedureOutput.conclude(
+        context.terminal(), line, place.node() + " has joined the cluster");
     return ExitCode.OK;
   }
 }

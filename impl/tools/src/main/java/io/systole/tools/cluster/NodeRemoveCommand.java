@@ -24,8 +24,8 @@ final class NodeRemoveCommand implements Command {
         .example("node4 --dry-run", "prints the steps")
         .example("node4", "removes node4")
         .flag("skip-offline", "Go on although other offline nodes can't be reached.")
-        .option(Procedures.dryRun())
-        .option(Procedures.timeout());
+        .option(ClusterProcedureOutput.dryRun())
+        .option(ClusterProcedureOutput.timeout());
   }
 
   @Override
@@ -35,8 +35,9 @@ final class NodeRemoveCommand implements Command {
         new NodeRemoval.Request(
             node, line.hasOption("skip-offline"), ChangeOutput.limit(context, line));
     NodeMachine.Finder machines = NodeMachine.from(context.configuration().node().value());
-    Procedures.follow(new NodeRemoval(context, machines, request).plan(), context.terminal(), line);
-    Procedures.conclude(context.terminal(), line, node + " has left the cluster");
+    ClusterProcedureOutput.follow(
+        new NodeRemoval(context, machines, request).plan(), context.terminal(), line);
+    ClusterProcedureOutput.conclude(context.terminal(), line, node + " has left the cluster");
     return ExitCode.OK;
   }
 }

@@ -59,13 +59,13 @@ final class RestoreCommand implements Command {
     boolean running = NodeRestore.isNeedless(context);
     if (!running) {
       restoreNodes(context, line, backup);
-      if (Procedures.isDryRun(line)) {
+      if (ClusterProcedureOutput.isDryRun(line)) {
         backup
             .store()
             .filter(_ -> !line.hasOption("no-store"))
             .ifPresent(_ -> terminal.line("cluster: restore the store"));
         terminal.line("cluster: restore the configuration");
-        Procedures.conclude(terminal, line, "");
+        ClusterProcedureOutput.conclude(terminal, line, "");
         return ExitCode.OK;
       }
     }
@@ -100,8 +100,8 @@ final class RestoreCommand implements Command {
       (running ? outlook.preview().lines() : outlook.preview().plan().lines())
           .forEach(terminal::line);
     }
-    if (Procedures.isDryRun(line)) {
-      Procedures.conclude(terminal, line, "");
+    if (ClusterProcedureOutput.isDryRun(line)) {
+      ClusterProcedureOutput.conclude(terminal, line, "");
       return ExitCode.OK;
     }
     if (running) {
@@ -139,10 +139,10 @@ final class RestoreCommand implements Command {
             line.hasOption("skip-offline"),
             ChangeOutput.limit(context, line));
     Procedure procedure = new NodeRestore(context, backup, NodeMachine.from(self)).plan(request);
-    if (!Procedures.isDryRun(line)) {
+    if (!ClusterProcedureOutput.isDryRun(line)) {
       confirm(line, "Set up " + String.join(", ", backup.members()) + ", and start the services?");
     }
-    Procedures.follow(procedure, context.terminal(), line);
+    ClusterProcedureOutput.follow(procedure, context.terminal(), line);
   }
 
   private static void confirm(CommandLine line, String question) throws AdminException {

@@ -8,9 +8,9 @@ import io.systole.admin.AdminException;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.node.disk.CibTemplate;
+import io.systole.setup.nodes.NewClusterSettings;
 import io.systole.setup.nodes.NodeSetup;
 import io.systole.setup.nodes.Procedure;
-import io.systole.setup.nodes.Setup;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -50,13 +50,13 @@ final class SetupCommand implements Command {
         .value("key", "FILE", "The key of a node that has been set up.")
         .value("root", "FOLDER", "Write below this folder.")
         .flag("force", "Replace files that are there.")
-        .option(Procedures.dryRun());
+        .option(ClusterProcedureOutput.dryRun());
   }
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
-    Setup setup = setup(line);
+    NewClusterSettings setup = setup(line);
     NodeSetup node =
         new NodeSetup(
             setup,
@@ -65,9 +65,9 @@ final class SetupCommand implements Command {
             line.hasOption("force"));
     Terminal terminal = context.terminal();
     Procedure procedure = node.plan(terminal::line);
-    if (Procedures.isDryRun(line)) {
-      Procedures.follow(procedure, terminal, line);
-      Procedures.conclude(terminal, line, "");
+    if (ClusterProcedureOutput.isDryRun(line)) {
+      ClusterProcedureOutput.follow(procedure, terminal, line);
+      ClusterProcedureOutput.conclude(terminal, line, "");
       return ExitCode.OK;
     }
     boolean makesKey = node.key().isEmpty() && !Files.exists(node.keyFile());
@@ -75,7 +75,7 @@ final class SetupCommand implements Command {
     terminal.line("node " + setup.self() + " of cluster " + setup.cluster() + " is set up");
     if (makesKey && setup.nodes().size() > 1) {
       terminal.line("the other nodes need the same key; to copy it:");
-      for (Setup.Place place : setup.nodes()) {
+      for (NewClusterSettings.Place place : setup.nodes()) {
         if (!place.node().equals(setup.self())) {
           terminal.line("    scp -p " + node.keyFile() + " " + place.node() + ":/etc/corosync/");
         }
@@ -85,8 +85,9 @@ final class SetupCommand implements Command {
     return ExitCode.OK;
   }
 
-  private static Setup setup(CommandLine line) throws AdminException {
-    ImmutableList<Setup.Place> nodes = Setup.places(needed(line, "nodes"));
+  private static NewClusterSettings setup(CommandLine line) throws AdminException {
+    ImmutableList<NewClusterSettings.Place> nodes =
+        NewClusterSettings.places(needed(line, "nodes"));
     String self = line.getOptionValue("self", DefaultConfiguration::hostName);
     if (nodes.stream().noneMatch(place -> place.node().value().equals(self))) {
       throw AdminException.usage(
@@ -96,7 +97,8 @@ final class SetupCommand implements Command {
     if (token == null || token < LEAST_TOKEN_MILLIS) {
       throw AdminException.usage("--token is no time", "Give milliseconds, 100 or more.");
     }
-    return new Setup(Setup.clusterName(needed(line, "name")), new NodeName(self), nodes, token);
+    return new NewClusterSettings(
+        NewClusterSettings.clusterName(needed(line, "name")), new NodeName(self), nodes, token);
   }
 
   private static String needed(CommandLine line, String name) throws AdminException {

@@ -2,9 +2,9 @@ package io.systole.tools.cluster;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.setup.nodes.ForcedQuorum;
 import io.systole.setup.nodes.NodeMachine;
 import io.systole.setup.nodes.Procedure;
-import io.systole.setup.nodes.Unblocking;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Confirmation;
@@ -28,8 +28,8 @@ final class UnblockCommand implements Command {
         .example("--dry-run", "prints the absent nodes and the steps")
         .example("", "asks, and goes on without them")
         .yes()
-        .option(Procedures.dryRun())
-        .option(Procedures.timeout());
+        .option(ClusterProcedureOutput.dryRun())
+        .option(ClusterProcedureOutput.timeout());
   }
 
   @Override
@@ -37,8 +37,9 @@ final class UnblockCommand implements Command {
     context.noArguments(line);
     context.requireOwnCluster();
     String self = context.configuration().node().value();
-    Unblocking unblocking =
-        new Unblocking(context, NodeMachine.from(self).of(self), ChangeOutput.limit(context, line));
+    ForcedQuorum unblocking =
+        new ForcedQuorum(
+            context, NodeMachine.from(self).of(self), ChangeOutput.limit(context, line));
     ImmutableList<String> absent = unblocking.absent();
     if (absent.isEmpty()) {
       context.terminal().line("All nodes run. Nothing was changed.");
@@ -46,15 +47,16 @@ final class UnblockCommand implements Command {
     }
     String names = String.join(", ", absent);
     Procedure procedure = unblocking.plan(absent);
-    if (!Procedures.isDryRun(line)) {
+    if (!ClusterProcedureOutput.isDryRun(line)) {
       Confirmation.require(
           line,
           "go on without " + names,
           "If a node still runs, data can be destroyed. Are these really off: " + names + "?",
           "nothing was changed");
     }
-    Procedures.follow(procedure, context.terminal(), line);
-    Procedures.conclude(context.terminal(), line, "The cluster goes on without " + names + ".");
+    ClusterProcedureOutput.follow(procedure, context.terminal(), line);
+    ClusterProcedureOutput.conclude(
+        context.terminal(), line, "The cluster goes on without " + names + ".");
     return ExitCode.OK;
   }
 }

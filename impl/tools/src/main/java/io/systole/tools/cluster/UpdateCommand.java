@@ -23,8 +23,8 @@ final class UpdateCommand implements Command {
                 + " continue. It needs ssh to the other nodes as root.")
         .example("--with systole_0.3.0_amd64.deb", "updates the cluster")
         .value("with", "PACKAGE", "The .deb or .rpm file.")
-        .option(Procedures.timeout())
-        .option(Procedures.dryRun())
+        .option(ClusterProcedureOutput.timeout())
+        .option(ClusterProcedureOutput.dryRun())
         .flag("force", "Go on although a service has to pause.");
   }
 
@@ -35,15 +35,15 @@ final class UpdateCommand implements Command {
     RollingUpdate update =
         new RollingUpdate(
             context, software, ChangeOutput.limit(context, line), line.hasOption("force"));
-    if (Procedures.isDryRun(line)) {
+    if (ClusterProcedureOutput.isDryRun(line)) {
       for (Node node : update.remaining()) {
         context.terminal().line(node.name() + ": drain, install, return");
-        Procedures.printDrain(context, node.name());
+        ClusterProcedureOutput.printDrain(context, node.name());
       }
     } else {
       update.run(context.terminal()::line);
     }
-    Procedures.conclude(
+    ClusterProcedureOutput.conclude(
         context.terminal(), line, "all nodes have " + software.file().getFileName());
     return ExitCode.OK;
   }

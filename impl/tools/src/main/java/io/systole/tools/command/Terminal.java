@@ -2,7 +2,7 @@ package io.systole.tools.command;
 
 import com.google.common.base.Splitter;
 import io.systole.kernel.PlainText;
-import io.systole.tools.command.TextStream.Style;
+import io.systole.tools.command.EscapingPrintStream.Style;
 import java.io.Console;
 import java.io.PrintStream;
 import java.util.stream.Collectors;
@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 public record Terminal(PrintStream out, PrintStream err, boolean interactive) {
 
   public Terminal {
-    out = TextStream.on(out, interactive);
-    err = TextStream.on(err, interactive);
+    out = EscapingPrintStream.on(out, interactive);
+    err = EscapingPrintStream.on(err, interactive);
   }
 
   /** The terminal of this process. Colour is off if {@code NO_COLOR} is set. */
@@ -46,7 +46,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean interactive) {
 
   /** Writes output for programs, such as XML or a value, without escaping. */
   public void document(String text) {
-    if (out instanceof TextStream stream) {
+    if (out instanceof EscapingPrintStream stream) {
       stream.exact(text);
     }
   }

@@ -26,7 +26,7 @@ record LeasedRun(Lease lease, long token, Terminal terminal) {
    *
    * @return the command's exit status; empty if it was stopped because the lease is lost
    */
-  OptionalInt run(List<String> command, Termination termination) throws IOException {
+  OptionalInt run(List<String> command, ShutdownAction termination) throws IOException {
     Process guard =
         new ProcessBuilder("setsid", helper("lease-guard"))
             .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -46,7 +46,10 @@ record LeasedRun(Lease lease, long token, Terminal terminal) {
 
   /** Closing the guard's input makes the guard kill the command's leftover processes. */
   private int runGuarded(
-      List<String> command, Process guard, Termination termination, CompletableFuture<?> released)
+      List<String> command,
+      Process guard,
+      ShutdownAction termination,
+      CompletableFuture<?> released)
       throws IOException {
     try (PrintStream orders =
         new PrintStream(guard.getOutputStream(), true, StandardCharsets.UTF_8)) {

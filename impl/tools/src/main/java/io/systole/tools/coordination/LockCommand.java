@@ -63,7 +63,7 @@ record LockCommand(boolean elect) implements StoreTool {
     }
     do {
       OptionalInt status;
-      try (Termination termination = new Termination()) {
+      try (ShutdownAction termination = new ShutdownAction()) {
         status =
             acquire(context, line, store, termination)
                 .run(words.subList(1, words.size()), termination);
@@ -78,7 +78,7 @@ record LockCommand(boolean elect) implements StoreTool {
 
   /** Waits for the lock. If the lease is lost during the wait, a new lease is taken. */
   private static LeasedRun acquire(
-      Context context, CommandLine line, Coordinator store, Termination termination)
+      Context context, CommandLine line, Coordinator store, ShutdownAction termination)
       throws AdminException, IpcException, TimeoutException {
     Duration life =
         line.hasOption("ttl") ? context.seconds(line, "ttl", LEASE) : usualLease(context);

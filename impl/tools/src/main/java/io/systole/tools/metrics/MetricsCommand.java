@@ -9,7 +9,7 @@ import io.systole.admin.metrics.Metrics;
 import io.systole.admin.metrics.NodeMetrics;
 import io.systole.console.api.MetricsRoute;
 import io.systole.console.http.HttpListener;
-import io.systole.console.http.Incoming;
+import io.systole.console.http.IncomingRequest;
 import io.systole.console.http.Limits;
 import io.systole.console.http.Response;
 import io.systole.tools.command.Context;
@@ -92,7 +92,7 @@ public final class MetricsCommand implements ReadingCommand<Metrics> {
     }
   }
 
-  private static Response answer(Incoming request, NodeMetrics metrics) {
+  private static Response answer(IncomingRequest request, NodeMetrics metrics) {
     return request.path().startsWith(MetricsRoute.PATH)
         ? Response.of("text/plain; version=0.0.4", metrics.scrape().text())
         : Response.html("<h1>404 Not Found</h1>No context found for request").withStatus(404);

@@ -2,7 +2,7 @@ package io.systole.tools.resource;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.StopFirst;
+import io.systole.admin.actions.EditAfterStop;
 import io.systole.admin.catalog.ResourceEdits;
 import io.systole.admin.change.Action;
 import io.systole.admin.edits.CloneResource;
@@ -71,7 +71,7 @@ public final class ResourceEditCommands {
     }
 
     @Override
-    public StopFirst action(Context context, CommandLine line) throws AdminException {
+    public EditAfterStop action(Context context, CommandLine line) throws AdminException {
       return ActionSyntax.action(ResourceEdits.DELETE, context, line);
     }
   }
@@ -159,7 +159,7 @@ public final class ResourceEditCommands {
 
     @Override
     public Action<CibVersion> action(Context context, CommandLine line) throws AdminException {
-      return new StopFirst(
+      return new EditAfterStop(
           edit(context, line), line.hasOption("force"), ChangeOutput.limit(context, line));
     }
   }

@@ -45,7 +45,7 @@ final class SimulateRun {
   ExitCode run(String words) throws AdminException {
     SimulateOptions.checkFormat(line);
     if (line.hasOption("profile")) {
-      return Profile.run(line, context.terminal(), Instant.now().getEpochSecond());
+      return SchedulerBenchmark.run(line, context.terminal(), Instant.now().getEpochSecond());
     }
     Request request = SimulateOptions.request(line, words, Instant.now().getEpochSecond());
     Element cib = CibSource.of(context, line);

@@ -9,7 +9,7 @@ import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
 import io.systole.tools.command.Usage;
-import io.systole.tools.report.PastOptions;
+import io.systole.tools.report.PastTimeOptions;
 import java.time.ZoneId;
 import org.apache.commons.cli.CommandLine;
 
@@ -28,13 +28,13 @@ record PastStatusCommand(Usage usage) implements ReadingCommand<PastStatus> {
 
   @Override
   public PastStatus ask(Context context, CommandLine line) throws AdminException {
-    return PastStatus.of(PastOptions.read(context, line));
+    return PastStatus.of(PastTimeOptions.read(context, line));
   }
 
   @Override
   public void print(Context context, CommandLine line, PastStatus past) {
     Terminal terminal = context.terminal();
-    PastOptions.printBasis(context, past.moment());
+    PastTimeOptions.printBasis(context, past.moment());
     terminal.line("");
     ReportText.lines(past.status(), terminal, ZoneId.systemDefault()).forEach(terminal::line);
     Source source = past.moment().source();

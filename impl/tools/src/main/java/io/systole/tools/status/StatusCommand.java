@@ -9,13 +9,13 @@ import io.systole.admin.problems.StatusReport;
 import io.systole.admin.status.DaemonStatus;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
+import io.systole.tools.command.HistoricalCommand;
 import io.systole.tools.command.JsonOutput;
-import io.systole.tools.command.LooksBack;
 import io.systole.tools.command.OutputFormat;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
 import io.systole.tools.command.Usage;
-import io.systole.tools.report.PastOptions;
+import io.systole.tools.report.PastTimeOptions;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Duration;
@@ -31,7 +31,7 @@ import org.apache.commons.cli.CommandLine;
 import org.jspecify.annotations.Nullable;
 
 /** {@code systole status}: shows the nodes, and where the resources run. */
-public final class StatusCommand implements ReadingCommand<StatusReport>, LooksBack {
+public final class StatusCommand implements ReadingCommand<StatusReport>, HistoricalCommand {
   /** How often {@code --watch} refreshes the elapsed times of running operations. */
   private static final Duration REDRAW = Duration.ofSeconds(5);
 
@@ -47,7 +47,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, LooksB
         .example("--output-as=xml", "shows it for programs")
         .option(OutputFormat.option())
         .flag('w', "watch", "Go on showing the status at each change, until Ctrl-C.")
-        .options(PastOptions.all());
+        .options(PastTimeOptions.all());
   }
 
   @Override
@@ -79,7 +79,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, LooksB
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
-    if (PastOptions.isAsked(line, "watch")) {
+    if (PastTimeOptions.isAsked(line, "watch")) {
       return past().run(context, line);
     }
     if (!line.hasOption("watch")) {

@@ -12,12 +12,12 @@ import io.systole.node.Builds;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
-import io.systole.setup.takeover.Journal;
-import io.systole.setup.takeover.Manager;
-import io.systole.setup.takeover.NodeTrial;
+import io.systole.setup.takeover.ClusterManager;
+import io.systole.setup.takeover.NodePreflight;
+import io.systole.setup.takeover.PreflightFinding;
 import io.systole.setup.takeover.Takeover;
 import io.systole.setup.takeover.TakeoverChecks;
-import io.systole.setup.takeover.TrialResult;
+import io.systole.setup.takeover.TakeoverJournal;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -63,19 +63,19 @@ public final class TakeoverCommand implements Command {
       throw AdminException.usage(
           "one of --check, --go and --back is needed", "Begin with --check.");
     }
-    Manager to = line.hasOption("back") ? Manager.PACEMAKER : Manager.SYSTOLE;
+    ClusterManager to = line.hasOption("back") ? ClusterManager.PACEMAKER : ClusterManager.SYSTOLE;
     Shell here = NodeShell.local(NodeShell.LONG);
-    Optional<Journal> begun = Journal.read();
+    Optional<TakeoverJournal> begun = TakeoverJournal.read();
     if (begun.isPresent() && line.hasOption("check")) {
       throw new AdminException(
           Kind.UNSAFE, "a takeover is not finished", "Finish it with --go or --back.");
     }
     if (begun.isPresent()
-        || here.ask("systemctl is-active systole").isPresent() != (to == Manager.SYSTOLE)) {
+        || here.ask("systemctl is-active systole").isPresent() != (to == ClusterManager.SYSTOLE)) {
       Element cib = begun.isPresent() ? begun.get().cib() : here.document(Takeover.QUERY);
       Takeover takeover =
           new Takeover(context.terminal()::line, here, nodes(here, cib), line.hasOption("force"));
-      Journal journal = begun.isPresent() ? begun.get() : checked(takeover, cib, to);
+      TakeoverJournal journal = begun.isPresent() ? begun.get() : checked(takeover, cib, to);
       if (line.hasOption("check")) {
         TakeoverChecks.noteOnChanges(cib)
             .ifPresent(note -> context.terminal().line("note: " + note));
@@ -95,7 +95,7 @@ public final class TakeoverCommand implements Command {
     if (node == null) {
       throw AdminException.noSuch("node", name, cluster.nodes().stream().map(Node::name).toList());
     }
-    List<Element> found = new NodeTrial(context, cluster, node).run();
+    List<Element> found = new NodePreflight(context, cluster, node).run();
     context.terminal().document(Xml.writeBare(Element.of("trial").withChildren(found)));
   }
 
@@ -104,9 +104,10 @@ public final class TakeoverCommand implements Command {
     List<String> problems = new ArrayList<>();
     for (Element found : trial.children()) {
       String text = node + ": " + found.attribute("text", "");
-      if (TrialResult.OBSTACLE.is(found) || (TrialResult.PROBLEM.is(found) && !takeover.force())) {
+      if (PreflightFinding.OBSTACLE.is(found)
+          || (PreflightFinding.PROBLEM.is(found) && !takeover.force())) {
         problems.add(text);
-      } else if (!TrialResult.ADVICE.is(found)) {
+      } else if (!PreflightFinding.ADVICE.is(found)) {
         takeover.progress().accept("warning: " + text);
       }
     }
@@ -133,7 +134,7 @@ public final class TakeoverCommand implements Command {
     return found;
   }
 
-  private static void finish(Takeover takeover, Journal journal) throws AdminException {
+  private static void finish(Takeover takeover, TakeoverJournal journal) throws AdminException {
     try {
       takeover.run(journal);
     } catch (AdminException e) {
@@ -157,23 +158,24 @@ public final class TakeoverCommand implements Command {
     return nodes.build();
   }
 
-  private static Journal checked(Takeover takeover, Element cib, Manager to) throws AdminException {
+  private static TakeoverJournal checked(Takeover takeover, Element cib, ClusterManager to)
+      throws AdminException {
     List<String> obstacles = TakeoverChecks.obstacles(cib, to);
     obstacles.addAll(takeover.force() ? List.of() : TakeoverChecks.plan(to.reading(cib)));
     Set<Element> advice = new LinkedHashSet<>();
     for (NodeShell node : takeover.nodes()) {
       Optional<String> obstacle = obstacle(node, to);
       obstacle.ifPresent(why -> obstacles.add(node + ": " + why));
-      if (obstacle.isEmpty() && to == Manager.SYSTOLE) {
+      if (obstacle.isEmpty() && to == ClusterManager.SYSTOLE) {
         Element trial =
             node.document(
                 "systole takeover --try-agents " + Shell.quoted(node.node()),
                 Shell.bytes(Xml.write(cib)));
         obstacles.addAll(problems(takeover, node, trial));
-        trial.children().stream().filter(TrialResult.ADVICE::is).forEach(advice::add);
+        trial.children().stream().filter(PreflightFinding.ADVICE::is).forEach(advice::add);
       }
     }
-    if (to == Manager.PACEMAKER) {
+    if (to == ClusterManager.PACEMAKER) {
       obstacles.addAll(ownRemoteNodes(takeover, cib));
       // Pacemaker's own schema files are set aside now, with the suffix .pacemaker.
       String schema = cib.attribute("validate-with", "");
@@ -193,22 +195,23 @@ public final class TakeoverCommand implements Command {
       throw new AdminException(
           Kind.UNSAFE, "the cluster cannot be handed over now", "Nothing was changed.");
     }
-    return new Journal(
+    return new TakeoverJournal(
         to,
-        Journal.Step.FREEZE,
+        TakeoverJournal.Step.FREEZE,
         Instant.now().toString(),
         Services.present(cib).options().is(ClusterOption.MAINTENANCE_MODE),
         cib);
   }
 
-  private static Optional<String> obstacle(NodeShell node, Manager to) throws AdminException {
+  private static Optional<String> obstacle(NodeShell node, ClusterManager to)
+      throws AdminException {
     ImmutableMap<String, String> conditions =
         ImmutableMap.of(
             "true",
             "root cannot log in by ssh without a password",
             "grep -qxF " + Shell.quoted(Builds.running()) + " /usr/lib/systole/build-id",
             "this version of Systole is not installed",
-            "test -e /usr/sbin/pacemakerd" + (to == Manager.PACEMAKER ? ".pacemaker" : ""),
+            "test -e /usr/sbin/pacemakerd" + (to == ClusterManager.PACEMAKER ? ".pacemaker" : ""),
             "Pacemaker is not installed",
             "systemctl is-active " + to.other().unit(),
             "systemd does not run " + to.other().unit(),
@@ -216,7 +219,7 @@ public final class TakeoverCommand implements Command {
             "corosync.conf has no name for it",
             "! grep -qs 'state *=' /etc/systole/systole.xml",
             "systole.xml names another state folder",
-            "test ! -e " + Journal.FOLDER + "/journal.xml",
+            "test ! -e " + TakeoverJournal.FOLDER + "/journal.xml",
             "a takeover has begun there");
     for (Map.Entry<String, String> condition : conditions.entrySet()) {
       if (node.ask(condition.getKey()).isEmpty()) {

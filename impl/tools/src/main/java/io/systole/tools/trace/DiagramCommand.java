@@ -30,15 +30,15 @@ public final class DiagramCommand implements Command {
         .example(
             "traces --machine Controller --to 300 -o join.svg",
             "draws how the controllers came together")
-        .options(Selection.options())
+        .options(StepFilter.options())
         .value('o', "output", "FILE", "Write the picture there instead of to standard output.");
   }
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    Selection selection = Selection.of(line);
+    StepFilter selection = StepFilter.of(line);
     ImmutableList<TraceStep> chosen =
-        Selection.steps(line.getArgList()).stream()
+        StepFilter.steps(line.getArgList()).stream()
             .filter(selection::has)
             .collect(ImmutableList.toImmutableList());
     if (chosen.isEmpty()) {

@@ -40,19 +40,19 @@ public final class ReplayCommand implements Command {
         .example(
             "run.ndjson --from 40 --to 40 --state --whole",
             "shows one step with all that is known of it")
-        .options(Selection.options())
+        .options(StepFilter.options())
         .option(STATE)
         .option(WHOLE);
   }
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    Selection selection = Selection.of(line);
+    StepFilter selection = StepFilter.of(line);
     Terminal terminal = context.terminal();
     int longest = line.hasOption("whole") ? Integer.MAX_VALUE : LONGEST;
     Map<TraceStep.Who, Json> states = new TreeMap<>(Comparator.comparing(Object::toString));
     long shown = 0;
-    for (TraceStep step : Selection.steps(line.getArgList())) {
+    for (TraceStep step : StepFilter.steps(line.getArgList())) {
       Json before =
           step.initial().equals(Json.MISSING)
               ? states.getOrDefault(step.who(), Json.MISSING)

@@ -9,7 +9,7 @@ import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
 import io.systole.tools.command.Usage;
-import io.systole.tools.report.PastOptions;
+import io.systole.tools.report.PastTimeOptions;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
@@ -24,14 +24,15 @@ record PastWhyCommand(Usage usage) implements ReadingCommand<PastReasons> {
   @Override
   public PastReasons ask(Context context, CommandLine line) throws AdminException {
     Optional<String> onNode = WhyCommand.onNode(line);
-    return PastReasons.of(PastOptions.read(context, line), line.getArgList().getFirst(), onNode);
+    return PastReasons.of(
+        PastTimeOptions.read(context, line), line.getArgList().getFirst(), onNode);
   }
 
   @Override
   public void print(Context context, CommandLine line, PastReasons past) {
     Terminal terminal = context.terminal();
     String name = PlainText.line(line.getArgList().getFirst());
-    PastOptions.printBasis(context, past.moment());
+    PastTimeOptions.printBasis(context, past.moment());
     past.then()
         .ifPresent(then -> {
           terminal.line("");

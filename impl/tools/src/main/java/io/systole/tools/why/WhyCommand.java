@@ -9,10 +9,10 @@ import io.systole.scheduler.state.Origin;
 import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.LooksBack;
+import io.systole.tools.command.HistoricalCommand;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Usage;
-import io.systole.tools.report.PastOptions;
+import io.systole.tools.report.PastTimeOptions;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
 /** {@code systole why RESOURCE [on NODE]}: explains the placement of a resource. */
-public final class WhyCommand implements ReadingCommand<Reasons>, LooksBack {
+public final class WhyCommand implements ReadingCommand<Reasons>, HistoricalCommand {
 
   static final Option CIB =
       CommandOptions.value(
@@ -42,7 +42,7 @@ public final class WhyCommand implements ReadingCommand<Reasons>, LooksBack {
         .example("web --at 14:05", "explains where web was then, and its last move")
         .example("web --cib saved.xml", "asks about a saved CIB")
         .option(CIB)
-        .options(PastOptions.all());
+        .options(PastTimeOptions.all());
   }
 
   @Override
@@ -57,7 +57,7 @@ public final class WhyCommand implements ReadingCommand<Reasons>, LooksBack {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    return PastOptions.isAsked(line, CIB.getLongOpt())
+    return PastTimeOptions.isAsked(line, CIB.getLongOpt())
         ? past().run(context, line)
         : ReadingCommand.super.run(context, line);
   }

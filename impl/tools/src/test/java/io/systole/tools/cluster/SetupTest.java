@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.admin.AdminException;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.kernel.NodeName;
-import io.systole.setup.nodes.Setup;
+import io.systole.setup.nodes.NewClusterSettings;
 import io.systole.tools.Invocation;
 import io.systole.tools.command.ExitCode;
 import java.nio.file.Files;
@@ -18,8 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class SetupTest {
 
-  private static Setup setup(String nodes) throws AdminException {
-    return new Setup("shop", new NodeName("a"), Setup.places(nodes), 1000);
+  private static NewClusterSettings setup(String nodes) throws AdminException {
+    return new NewClusterSettings(
+        "shop", new NodeName("a"), NewClusterSettings.places(nodes), 1000);
   }
 
   @Test
@@ -55,8 +56,8 @@ final class SetupTest {
 
   @Test
   void whatIsNoNodeIsRefused() {
-    assertThrows(AdminException.class, () -> Setup.places("a"));
-    assertThrows(AdminException.class, () -> Setup.places("a=1,a=2"));
-    assertThrows(AdminException.class, () -> Setup.places("a=1+2,b=3"));
+    assertThrows(AdminException.class, () -> NewClusterSettings.places("a"));
+    assertThrows(AdminException.class, () -> NewClusterSettings.places("a=1,a=2"));
+    assertThrows(AdminException.class, () -> NewClusterSettings.places("a=1+2,b=3"));
   }
 }

@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.attributes.AttributeHome;
+import io.systole.admin.attributes.AttributeLocation;
 import io.systole.admin.edits.OptionRules;
 import io.systole.cib.options.NvPair;
 import io.systole.tools.command.Context;
@@ -81,7 +81,8 @@ public final class AttributeTool implements PacemakerCommand {
    * @param names selects the name-value pairs that the command applies to
    * @param name the name for a newly created attribute
    */
-  private record Asked(AttributeHome home, Predicate<Element> names, String name, Answer answer) {}
+  private record Asked(
+      AttributeLocation home, Predicate<Element> names, String name, Answer answer) {}
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
@@ -124,11 +125,14 @@ public final class AttributeTool implements PacemakerCommand {
           "Error: must specify attribute name or pattern to " + (deletes ? "delete" : "update"),
           "--name is missing.");
     }
-    UpdaterTool.applyWait(context, line);
+    AttrdUpdaterTool.applyWait(context, line);
     CibAccess access = context.cib();
     Asked asked =
         new Asked(
-            HomeOptions.home(context, line, access.query("")), meant(line, name), name, answer);
+            AttributeLocationOptions.home(context, line, access.query("")),
+            meant(line, name),
+            name,
+            answer);
     if (value != null) {
       try {
         set(access, line, asked, value);
@@ -268,7 +272,7 @@ public final class AttributeTool implements PacemakerCommand {
   }
 
   private static void delete(Context context, CibAccess access, Asked asked) throws AdminException {
-    AttributeHome home = asked.home();
+    AttributeLocation home = asked.home();
     if (home.isTransient() && !context.isOfFile()) {
       setTransient(access, asked, Optional.empty());
       return;

@@ -12,7 +12,7 @@ import io.systole.cib.CibSection;
 import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.upgrade.Upgraded;
 import io.systole.cib.xpath.CibXPath;
-import io.systole.tools.cib.Upgrading;
+import io.systole.tools.cib.CibUpgrades;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.OutputFormat;
@@ -247,8 +247,8 @@ public final class CibTool implements PacemakerCommand {
   /** Upgrades the CIB and prints every change. The old CIB stays in {@code systole cib log}. */
   private static void upgrade(Context context, CommandLine line) throws AdminException {
     Element old = context.cib().query("");
-    Upgraded upgraded = Upgrading.upgrade("the CIB", old);
-    Upgrading.report(upgraded, context.terminal());
+    Upgraded upgraded = CibUpgrades.upgrade("the CIB", old);
+    CibUpgrades.report(upgraded, context.terminal());
     if (upgraded.isChanged()) {
       change(context, line, Element.of("replace", "section", "").plus(upgraded.result()));
     }

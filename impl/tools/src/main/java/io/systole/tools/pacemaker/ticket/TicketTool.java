@@ -83,13 +83,13 @@ public final class TicketTool implements PacemakerCommand {
       return cleanUp(access, answer, tickets, needed(id), line.hasOption("force"));
     }
     if (line.hasOption("query-xml")) {
-      return TicketAnswers.state(answer, tickets, id);
+      return TicketOutput.state(answer, tickets, id);
     }
     if (line.hasOption("constraints")) {
-      return TicketAnswers.constraints(answer, tickets, id);
+      return TicketOutput.constraints(answer, tickets, id);
     }
     if (line.hasOption("info") || line.hasOption("details") || line.hasOption("raw")) {
-      return TicketAnswers.list(answer, line, id.isEmpty() ? tickets.all() : one(tickets, id));
+      return TicketOutput.list(answer, line, id.isEmpty() ? tickets.all() : one(tickets, id));
     }
     return change(access, answer, tickets, line);
   }

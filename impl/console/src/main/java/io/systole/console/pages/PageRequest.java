@@ -1,0 +1,49 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.tag;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.access.Session;
+import io.systole.console.http.Fields;
+import io.systole.console.web.Cluster;
+import io.systole.console.web.Request;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * One request for a page, with the cluster as its user sees it.
+ *
+ * @param read the time at which the CIB was read
+ */
+record PageRequest(Request request, Fields fields, ClusterFacts now, Instant read) {
+  static PageRequest of(Request request) throws AdminException {
+    Cluster.View view = request.view();
+    return new PageRequest(request, request.fields(), ClusterFacts.of(view), view.time());
+  }
+
+  Session session() {
+    return request.session();
+  }
+
+  /** Whether the console shows a running cluster, and not a saved CIB. */
+  boolean isLive() {
+    return request.site().cluster().file().isEmpty();
+  }
+
+  /** The value of a field, or the empty string. */
+  String value(String name) {
+    return fields.optional(name).orElse("");
+  }
+
+  List<String> values(String name) {
+    return fields.all(name);
+  }
+
+  /** A placeholder that the browser fills by a separate request. A saved CIB gets a note. */
+  Html later(String address) {
+    return isLive()
+        ? tag("div", attr("data-part", address), Widgets.empty("Loading…"))
+        : Widgets.empty("A saved CIB does not have this.");
+  }
+}

@@ -1,0 +1,181 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
+import com.google.common.base.Ascii;
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.plan.Step;
+import io.systole.admin.progress.Progress;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ServiceStates.Activity;
+import io.systole.admin.status.ServiceStates.Service;
+import io.systole.admin.status.ServiceStates.State;
+import io.systole.admin.view.Visibility;
+import io.systole.scheduler.health.HealthState;
+import io.systole.scheduler.health.InstanceHealth;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The label and the colour of each state, the same on all pages. */
+final class StateLabels {
+  private StateLabels() {}
+
+  static String of(Enum<?> state) {
+    return Ascii.toLowerCase(state.name()).replace('_', ' ');
+  }
+
+  static Tone tone(State state) {
+    return switch (state) {
+      case TOO_MANY, DOWN, STARTING -> Tone.DOWN;
+      case CHANGING -> Tone.CHANGING;
+      case NO_TICKET, DEGRADED, UNMANAGED -> Tone.WARNING;
+      case STOPPED, PARTLY_STOPPED, UNKNOWN -> Tone.NEUTRAL;
+      case RUNNING -> Tone.GOOD;
+    };
+  }
+
+  static Tone tone(HealthState state) {
+    return switch (state) {
+      case TOO_MANY, DOWN -> Tone.DOWN;
+      case NO_TICKET, TOO_FEW, UNWANTED -> Tone.WARNING;
+      case STOPPED, UNKNOWN -> Tone.NEUTRAL;
+      case HEALTHY -> Tone.GOOD;
+    };
+  }
+
+  static Tone tone(Activity activity) {
+    return switch (activity) {
+      case TOO_MANY, LOST, FAILED -> Tone.DOWN;
+      case IN_PART -> Tone.WARNING;
+      case STOPPING, STARTING, MIGRATING, DEMOTING, PROMOTING, PLANNED -> Tone.CHANGING;
+      case PROMOTED, UNPROMOTED, STARTED -> Tone.GOOD;
+    };
+  }
+
+  static Tone tone(ClusterStatus.Node node) {
+    return switch (node.condition()) {
+      case ONLINE -> node.fault().isPresent() ? Tone.WARNING : Tone.GOOD;
+      case STANDBY, MAINTENANCE -> Tone.WARNING;
+      case PENDING -> Tone.CHANGING;
+      case UNCLEAN -> Tone.DOWN;
+      case OFFLINE, UNKNOWN -> Tone.NEUTRAL;
+    };
+  }
+
+  static String condition(ClusterStatus.Node node) {
+    if (node.condition() == ClusterStatus.Condition.UNCLEAN) {
+      return node.online() ? "to be fenced" : "lost, not yet fenced";
+    }
+    return of(node.condition()) + (node.fault().isPresent() ? ", sick" : "");
+  }
+
+  /** The text in place of the list of services for a node that has none. */
+  static String noService(ClusterStatus.Node node, boolean partial) {
+    if (node.condition() == ClusterStatus.Condition.UNCLEAN) {
+      return "Services may run here until it is fenced.";
+    }
+    return partial ? "None of your services runs here." : "No service runs here.";
+  }
+
+  /** The working and the wanted instances of a service's primitives, such as "2 of 3". */
+  static String count(Service service) {
+    List<InstanceHealth> counted = counted(service);
+    return counted.stream().mapToInt(InstanceHealth::working).sum()
+        + " of "
+        + counted.stream().mapToInt(one -> one.wanted() > 0 ? one.wanted() : one.limit()).sum();
+  }
+
+  /** The primitives to count. For a bundle: its inner resource, or else its containers. */
+  private static List<InstanceHealth> counted(Service service) {
+    if (!service.kind().equals("bundle")) {
+      return service.primitives();
+    }
+    List<InstanceHealth> content =
+        service.primitives().stream()
+            .filter(one -> !isMadeBy(service, one.resource(), "((docker|podman|rkt)-)?\\d+|ip-.*"))
+            .toList();
+    return content.isEmpty()
+        ? service.primitives().stream()
+            .filter(one -> isMadeBy(service, one.resource(), "(docker|podman|rkt)-\\d+"))
+            .toList()
+        : content;
+  }
+
+  /** Whether the name is one that a bundle generates: its id, then the given ending. */
+  private static boolean isMadeBy(Service service, String name, String ending) {
+    return service.kind().equals("bundle")
+        && name.matches(Pattern.quote(service.id()) + "-(" + ending + ")");
+  }
+
+  /** The most urgent difference from the wanted state. */
+  static Optional<String> deviation(Service service) {
+    return service.deviations().stream().findFirst().map(InstanceHealth::sentence);
+  }
+
+  /** The state of a service, as a link to the page with the reasons. */
+  static Html state(Service service) {
+    return tag(
+        "a.state." + tone(service.state()).styleClass(),
+        attr("href", Links.service(service.id())),
+        service.state() == State.STARTING ? "down, starting" : of(service.state()));
+  }
+
+  /**
+   * The nodes on which a service is active, with the promoted ones marked. For a bundle, its hosts.
+   */
+  static String where(Service service) {
+    return Widgets.names(
+        service.places().entrySet().stream()
+            .filter(
+                place -> place.getValue() != Activity.PLANNED && place.getValue() != Activity.LOST)
+            .filter(place -> !isMadeBy(service, place.getKey(), "\\d+"))
+            .sorted(Map.Entry.comparingByValue())
+            .map(place ->
+                place.getKey() + (place.getValue() == Activity.PROMOTED ? " (promoted)" : ""))
+            .toList());
+  }
+
+  static Tone tone(Step step) {
+    return (step.kind() == Step.Kind.FENCE && !step.unfences()) || step.blocked()
+        ? Tone.DOWN
+        : step.interrupts() ? Tone.WARNING : Tone.NEUTRAL;
+  }
+
+  /** A step as a sentence, such as "Move web from node1 to node2". */
+  static String step(Step step) {
+    return step.kind() != Step.Kind.FENCE && step.resource().equals(Visibility.HIDDEN)
+        ? step.kind().verb() + " a service that you may not see"
+        : step.sentence();
+  }
+
+  /** The card of the running and waiting operations, if there are any. */
+  static Html progress(Progress progress) {
+    List<String> sentences = progress.sentences();
+    return when(
+        !sentences.isEmpty(),
+        Widgets.card("Under way", Widgets.rows(sentences, "", line -> tag("p", line))));
+  }
+
+  static Html steps(List<Step> steps, String ifNone) {
+    return Widgets.rows(
+        steps,
+        ifNone,
+        step ->
+            all(
+                tag(
+                    "div",
+                    step(step),
+                    when(
+                        !step.reason().isEmpty(),
+                        tag(
+                            "span.quiet",
+                            step.kind() == Step.Kind.FENCE ? ": " : " because ",
+                            step.reason()))),
+                when(step.interrupts(), Widgets.state(Tone.WARNING, "interrupts"))));
+  }
+}

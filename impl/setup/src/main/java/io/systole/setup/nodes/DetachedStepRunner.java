@@ -1,0 +1,37 @@
+package io.systole.setup.nodes;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.shell.Shell;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/**
+ * Runs the steps of an update or a takeover. A step runs to its end even if its caller is killed,
+ * and the next step on that node waits for it. So a repeated command never finds a step half done.
+ *
+ * @param lock the file that a step locks on its node. The step's output is kept beside this file,
+ *     because {@code /tmp} may be read-only
+ */
+public record DetachedStepRunner(Consumer<String> progress, Path lock) {
+
+  public DetachedStepRunner(Consumer<String> progress) {
+    this(progress, Path.of("/run/systole-step.lock"));
+  }
+
+  /** Runs a script that has to succeed. */
+  public void run(Shell node, String script) throws AdminException {
+    String file = Shell.quoted(lock.toString());
+    // Any user who can open the file can hold the lock, and earlier versions left it readable.
+    String prepare = "(umask 077; : >>" + file + "); chmod 600 " + file + "; ";
+    if (node.must(prepare + "flock -n " + file + " true || echo held").contains("held")) {
+      progress.accept(node + ": waiting for an earlier step, which holds " + lock);
+    }
+    String _ =
+        node.must(
+            prepare
+                + ("log=$(mktemp " + file + ".XXXXXX); status=0; ")
+                + ("setsid -w flock -o " + file + " sh -ec " + Shell.quoted(script))
+                + " </dev/null >\"$log\" 2>&1 || status=$?;"
+                + " tail -n 20 \"$log\"; rm \"$log\"; exit $status");
+  }
+}

@@ -1,0 +1,78 @@
+package io.systole.setup.takeover;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.Session;
+import io.systole.admin.checks.RemoteAgentRights;
+import io.systole.admin.checks.Sbd;
+import io.systole.admin.shell.NodeShell;
+import io.systole.agents.AgentSettings;
+import io.systole.agents.CommandRunner;
+import io.systole.kernel.NodeName;
+import io.systole.node.HostSettings;
+import io.systole.node.access.RemoteTls;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.secrets.Secrets;
+import io.systole.remote.Handshake;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.xml.Element;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The checks before a takeover that only the node itself can run. They change nothing. */
+public record NodePreflight(Session session, ClusterState cluster, Node node) {
+
+  /** Runs the checks, and returns one element per finding, named by a {@link PreflightFinding}. */
+  public ImmutableList<Element> run() throws AdminException {
+    NodeConfiguration own;
+    try {
+      own = session.configuration();
+    } catch (AdminException e) {
+      return ImmutableList.of(PreflightFinding.OBSTACLE.saying(String.valueOf(e.getMessage())));
+    }
+    ImmutableList.Builder<Element> found = ImmutableList.builder();
+    if (!NodeName.same(own.node().value(), node.name())) {
+      found.add(
+          PreflightFinding.OBSTACLE.saying(
+              "Systole would run as " + own.node() + "; name the node in " + own.file()));
+    }
+    if (RemoteHandover.isNeeded(cluster)) {
+      try {
+        // No connection is tried: a remote node would report it to Pacemaker as an intruder.
+        var _ = RemoteTls.handshake(own.remoteNodes());
+      } catch (Handshake.RejectedException e) {
+        found.add(
+            PreflightFinding.OBSTACLE.saying("remote nodes can't be reached: " + e.getMessage()));
+      }
+    }
+    for (RemoteAgentRights.Refusal refusal :
+        RemoteAgentRights.refusals(cluster, session.agentCatalog()::script)) {
+      found.add(
+          PreflightFinding.ADVICE.saying(
+              "warning: " + refusal.text() + "; under Systole: " + refusal.remedy()));
+    }
+    found.addAll(
+        new WatchdogPreflight(Sbd.of(NodeShell.local(NodeShell.BRIEF)), own, cluster).run());
+    HostSettings.withoutEffect(HostSettings.ofFiles(own))
+        .forEach(text -> found.add(PreflightFinding.WARNING.saying(text)));
+    Secrets secrets = Secrets.in(ClusterManager.PACEMAKER.secrets());
+    return found
+        .addAll(new AgentPreflight(besidePacemaker(session.agents()), secrets, cluster).run(node))
+        .build();
+  }
+
+  /** Gives agents Pacemaker's commands, since Systole's commands have no daemons to ask yet. */
+  private static AgentSettings besidePacemaker(AgentSettings own) {
+    Map<String, String> environment = new TreeMap<>(own.environment());
+    environment.put("PATH", CommandRunner.PATH);
+    environment.put("HA_SBIN_DIR", "/usr/sbin");
+    return new AgentSettings(
+        own.own(),
+        own.ocfRoots(),
+        own.fenceFolders(),
+        ImmutableSortedMap.copyOf(environment),
+        own.services());
+  }
+}
