@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * TLC has numbers of 32 bits, and those of real views and incarnations are larger. Specifications
- * only compare them, so within one step they are replaced by their ranks.
+ * Replaces the large numbers of one step by their ranks. TLC's numbers have 32 bits, too few for
+ * real views and incarnations, and the specifications only compare these numbers.
  */
 final class LargeNumbers {
 

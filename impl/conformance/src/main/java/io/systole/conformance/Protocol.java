@@ -53,17 +53,17 @@ public enum Protocol {
     this.effects = effects;
   }
 
-  /** The protocol of this word or machine, in any case. */
+  /** Finds a protocol by the name of its machine, ignoring case. */
   public static Optional<Protocol> named(String name) {
     return Stream.of(values()).filter(one -> Ascii.equalsIgnoreCase(one.machine, name)).findFirst();
   }
 
-  /** As on the command line. */
+  /** The protocol's name on the command line. */
   public String word() {
     return Ascii.toLowerCase(machine);
   }
 
-  /** As in traces. */
+  /** The name of the protocol's machine in traces. */
   public String machine() {
     return machine;
   }

@@ -38,7 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Checks the steps of one trace against the specifications. {@link TraceReader} has passed it. */
+/** Checks one trace, which {@link TraceReader} has accepted, against the specifications. */
 public final class SpecCheck {
 
   private final Specifications specifications;
@@ -52,8 +52,8 @@ public final class SpecCheck {
   /**
    * The result of the check.
    *
-   * @param checked steps that were compared with a specification
-   * @param unspecified steps of these protocols that their specification does not cover
+   * @param checked the number of steps that were compared with a specification
+   * @param unspecified the number of steps skipped because their specification does not cover them
    */
   public record Report(long checked, long unspecified, ImmutableList<TraceProblem> problems) {}
 
@@ -65,7 +65,7 @@ public final class SpecCheck {
     values.nodes().addAll(expected);
   }
 
-  /** Checks the steps of these protocols. Other lines are passed over. */
+  /** Checks the steps of the {@code wanted} protocols, and skips all other lines. */
   public static Report of(Specifications specifications, Set<Protocol> wanted, List<String> lines)
       throws JsonException {
     SpecCheck check =
@@ -81,9 +81,9 @@ public final class SpecCheck {
   }
 
   /**
-   * The questions that the steps of a trace of one protocol put to its specification.
+   * Converts each step of a single-protocol trace into a question to the specification.
    *
-   * @throws IllegalArgumentException if a step is none of that protocol
+   * @throws IllegalArgumentException if a step does not belong to {@code protocol}
    */
   public static ImmutableList<TraceValidator.Question> questions(
       Specifications specifications, Protocol protocol, List<String> lines) throws JsonException {
@@ -102,7 +102,7 @@ public final class SpecCheck {
     return new Report(checked, unspecified, ImmutableList.copyOf(problems));
   }
 
-  /** The nodes for which an election waits at first. */
+  /** The nodes for which the first election waits, read from the trace's header. */
   static ImmutableSortedSet<NodeName> expected(Json.Members header) {
     Stream<String> names =
         ValueReader.members(header.get("constants")).get(TraceHeader.EXPECTED)
@@ -173,7 +173,7 @@ public final class SpecCheck {
     return Names.recognisable(ImmutableSortedSet.copyOf(values.nodes()));
   }
 
-  /** Each step is checked alone, so the numbers of nodes and devices may change between two. */
+  /** Each step is checked alone, so nodes and devices may be renumbered between steps. */
   private Optional<TraceValidator.Form<?, ?, ?>> form(Protocol protocol, Trace.TracedStep step) {
     Names names = names();
     Optional<? extends Binding<?, ?, ?>> binding =
@@ -207,7 +207,7 @@ public final class SpecCheck {
         binding);
   }
 
-  /** Gives the election's constant along with each event. */
+  /** Adds the specification's constant {@code expected} to each event of the election. */
   private record Expecting(ElectionBinding binding, Tla expected)
       implements Binding<ElectionState, ElectionEvent, ElectionEffect> {
 

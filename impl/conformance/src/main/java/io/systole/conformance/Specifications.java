@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The specifications that this build carries, open for questions about single steps. */
+/** Unpacks the bundled specifications, and evaluates single steps on them with TLC. */
 public final class Specifications implements AutoCloseable {
 
   private static final ImmutableList<String> FILES =
@@ -55,7 +55,7 @@ public final class Specifications implements AutoCloseable {
     }
   }
 
-  /** A file that this build carries. */
+  /** Reads a text file from the class path. */
   static String text(String name) throws IOException {
     return Resources.toString(
         Resources.getResource(Specifications.class, "/" + name), StandardCharsets.UTF_8);

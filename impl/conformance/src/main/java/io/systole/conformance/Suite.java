@@ -23,8 +23,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * Gives the events of a protocol's example trace to another program, and checks each step that it
- * answers with. {@code traces/suite/README.md} describes the conversation.
+ * Sends the events of a protocol's example trace to another program, and checks each step that the
+ * program returns. {@code traces/suite/README.md} describes the exchange.
  */
 public final class Suite {
 
@@ -41,7 +41,7 @@ public final class Suite {
   }
 
   /**
-   * Runs the suite. It ends at the first step that is wrong; a problem's line is the example's.
+   * Runs the suite up to the first wrong step. Line numbers refer to the example trace.
    *
    * @throws IOException if the program can't be started, ends early or does not answer
    */
@@ -106,7 +106,7 @@ public final class Suite {
     throw new IOException("an answer is no JSON object");
   }
 
-  /** Another thread reads, because a child of the program can keep the pipe open for ever. */
+  /** Reads in another thread, because a child of the program can keep the pipe open forever. */
   private Optional<String> exchange(String question) throws IOException {
     FutureTask<Optional<String>> answer =
         new FutureTask<>(() -> {

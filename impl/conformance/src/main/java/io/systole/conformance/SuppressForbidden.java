@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Allows what forbidden-apis forbids, with the reason. */
+/** Exempts code from the forbidden-apis check. The value is the reason. */
 @Retention(RetentionPolicy.CLASS)
 @Target({ElementType.METHOD, ElementType.TYPE})
 @interface SuppressForbidden {

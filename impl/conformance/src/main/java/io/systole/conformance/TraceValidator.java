@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the steps of running machines against a specification, without search: for each step the
- * specification is asked what it makes of the same state and event, and the whole of the answer
- * (state, effects in order, outcome) has to be what the machine did. A machine's steps also have to
- * be a chain: each begins in the state in which the one before it ended.
+ * Checks the steps of running machines against a specification, without search. The specification
+ * is evaluated on the state and event of each step, and its result (state, effects in order,
+ * outcome) must equal the machine's. Each step must also begin in the state in which the machine's
+ * previous step ended.
  *
  * @param <S> states
  * @param <E> events
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TraceValidator<S, E, F> {
 
-  /** Further problems would add no information. */
+  /** The most problems to report. Further problems would add no information. */
   public static final int MAX_PROBLEMS = 20;
 
   private static final int MAX_KNOWN = 10_000;
@@ -48,9 +48,9 @@ public final class TraceValidator<S, E, F> {
   private final Multiset<TracedKind> kinds = HashMultiset.create();
 
   /**
-   * How a traced step is put to the specification.
+   * Describes how a traced step is converted into a call of the specification.
    *
-   * @param operator of the root module, with the parameters node, state and event
+   * @param operator the root module's operator, with the parameters node, state and event
    */
   public record Form<S, E, F>(
       String operator,
@@ -60,7 +60,7 @@ public final class TraceValidator<S, E, F> {
       Names names,
       Binding<S, E, F> binding) {}
 
-  /** A state and an event, as the operator of a specification takes them. */
+  /** A call of a specification's operator with a node, a state and an event. */
   public record Question(String operator, Tla node, Tla state, Tla event) {}
 
   public TraceValidator(TlcSpec.Evaluator spec, Form<S, E, F> form) {
@@ -83,7 +83,7 @@ public final class TraceValidator<S, E, F> {
     return ImmutableList.copyOf(problems);
   }
 
-  /** How many steps of which kind were checked so far. */
+  /** The number of steps checked so far, per kind of step. */
   public ImmutableMultiset<TracedKind> kinds() {
     return ImmutableMultiset.copyOf(kinds);
   }
@@ -98,7 +98,7 @@ public final class TraceValidator<S, E, F> {
     differences(step).forEach(difference -> problems.add(where + difference));
   }
 
-  /** In what one step differs from the specification's. */
+  /** Lists the differences between a traced step and the specification's result. */
   public ImmutableList<String> differences(Trace.TracedStep traced) throws TlcException {
     ImmutableList<Tla> values = values(form, traced);
     kinds.add(TracedKind.of(values.get(1), outcome(traced), TAKEN));
@@ -119,7 +119,7 @@ public final class TraceValidator<S, E, F> {
         form.operator(), form.names().node(traced.node()), values.get(0), values.get(1));
   }
 
-  /** The state before, the event, the state after and the effects. */
+  /** Converts a step to TLA+ values: previous state, event, next state and effects. */
   private static <S, E, F> ImmutableList<Tla> values(Form<S, E, F> form, Trace.TracedStep traced) {
     Binding<S, E, F> binding = form.binding();
     S pre = form.states().cast(traced.pre());
@@ -151,7 +151,7 @@ public final class TraceValidator<S, E, F> {
     return step.refusal().map(Refusal::name).orElse(TAKEN);
   }
 
-  /** Names the innermost part that differs. */
+  /** Describes the innermost part in which two values differ; empty if they are equal. */
   private static Optional<String> difference(String what, Tla expected, Tla found) {
     if (expected.equals(found)) {
       return Optional.empty();

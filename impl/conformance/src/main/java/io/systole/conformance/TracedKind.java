@@ -3,11 +3,11 @@ package io.systole.conformance;
 import io.systole.conformance.tla.Tla;
 
 /**
- * The kind of step that a machine took, as coverage counts it.
+ * The kind of a machine's step, by which coverage is counted.
  *
- * @param event its type
- * @param kind of the message or the timer that it brings; empty if it brings none
- * @param refusal its name; empty if the step was taken
+ * @param event the type of the event
+ * @param kind the type of the event's message or timer; empty if the event has neither
+ * @param refusal the name of the refusal; empty if the step was taken
  */
 public record TracedKind(String event, String kind, String refusal) {
 

@@ -35,7 +35,7 @@ public final class Types {
         : Stream.of(type.getPermittedSubclasses()).flatMap(one -> variants(one).stream()).toList();
   }
 
-  /** Whether a record is written as its one component. */
+  /** Whether a trace represents the record by the value of its only component. */
   public static boolean isWrapper(Class<?> type) {
     RecordComponent[] components = type.getRecordComponents();
     return components.length == 1
@@ -44,9 +44,9 @@ public final class Types {
   }
 
   /**
-   * Makes a record.
+   * Creates a record by its canonical constructor.
    *
-   * @throws IllegalArgumentException if it refuses these values
+   * @throws IllegalArgumentException if the constructor rejects the values
    */
   @SuppressForbidden("some parts of states are records of their packages alone")
   public static Object make(Class<?> type, Object[] values) {

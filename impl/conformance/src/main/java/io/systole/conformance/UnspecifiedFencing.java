@@ -8,7 +8,7 @@ import io.systole.protocol.fencing.FencingMessage;
 import io.systole.protocol.fencing.FencingState;
 import io.systole.protocol.fencing.Unfencing;
 
-/** The steps of a fencer that {@code spec/fencing} leaves out. */
+/** Recognises the steps of a fencer that {@code spec/fencing} does not cover. */
 final class UnspecifiedFencing {
 
   private UnspecifiedFencing() {}

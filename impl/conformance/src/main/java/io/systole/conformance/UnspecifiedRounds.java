@@ -8,8 +8,8 @@ import io.systole.protocol.cib.Keepers;
 import java.util.stream.Stream;
 
 /**
- * The steps of a replica that {@code spec/cib} leaves to {@code spec/leadership}: the choice among
- * histories that have branched, and a term of survivors without quorum.
+ * Recognises the steps of a replica that {@code spec/leadership} covers instead of {@code
+ * spec/cib}: the choice among branched histories, and a term of survivors without quorum.
  */
 final class UnspecifiedRounds {
 

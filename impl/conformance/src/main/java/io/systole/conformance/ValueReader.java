@@ -48,7 +48,7 @@ import org.pcollections.TreePSet;
 
 /**
  * Reads the values of a trace back into records: the reverse of {@link CanonicalJson}. A trace has
- * only the version and the digests of a CIB, so a CIB is read as a stand-in.
+ * only the version and the digests of a CIB, so a CIB is read as a placeholder.
  */
 final class ValueReader {
 
@@ -58,22 +58,22 @@ final class ValueReader {
   private final Set<String> devices = new TreeSet<>();
   private final Map<String, String> configurations = new HashMap<>();
 
-  /** All nodes that the values have named so far. */
+  /** All nodes that have occurred in the values read so far. */
   Set<NodeName> nodes() {
     return nodes;
   }
 
-  /** All fence devices that the values have named so far. */
+  /** All fence devices that have occurred in the values read so far. */
   Set<String> devices() {
     return devices;
   }
 
-  /** The digest of the configuration in the CIB with this digest; the same if that is not known. */
+  /** Maps a CIB's digest to its configuration's digest. An unknown digest maps to itself. */
   String configuration(Digest digest) {
     return configurations.getOrDefault(digest.toString(), digest.toString());
   }
 
-  /** The digest of the configuration for which a stand-in stands. */
+  /** The digest of the configuration that a placeholder CIB represents. */
   static String configuration(Cib standIn) {
     return standIn.configuration().id();
   }
@@ -81,7 +81,7 @@ final class ValueReader {
   /**
    * Reads a value.
    *
-   * @throws IllegalArgumentException if it is none of that type, with the place
+   * @throws IllegalArgumentException if the JSON does not fit the type; the message has the path
    */
   Object read(Json json, Type type) {
     Class<?> raw = Types.raw(type);

@@ -4,30 +4,30 @@ import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Step;
 
 /**
- * How a machine of the code is seen by its specification.
+ * Converts a machine's states, events and effects into the values of its specification.
  *
- * @param <S> its states
- * @param <E> its events
- * @param <F> its effects
+ * @param <S> the machine's states
+ * @param <E> the machine's events
+ * @param <F> the machine's effects
  */
 public interface Binding<S, E, F> {
 
-  /** A state, as the specification's record. */
+  /** Converts a state into the specification's record. */
   Tla state(S state);
 
-  /** An event: a record whose {@code type} is the action's name. */
+  /** Converts an event into a record whose {@code type} is the action's name. */
   Tla event(E event);
 
   /**
-   * The same, where what an event comes to depends on the state that it meets.
+   * Converts an event whose TLA+ value may depend on the state or on the step's result.
    *
-   * @param pre the state
-   * @param step what the machine has made of it
+   * @param pre the state before the event
+   * @param step the machine's result for the event
    */
   default Tla event(S pre, E event, Step<S, F> step) {
     return event(event);
   }
 
-  /** An effect: a record whose {@code type} is its name. */
+  /** Converts an effect into a record whose {@code type} is the effect's name. */
   Tla effect(F effect);
 }

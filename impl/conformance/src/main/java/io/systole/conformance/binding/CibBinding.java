@@ -17,7 +17,7 @@ import io.systole.protocol.cib.Keepers;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** States, events and effects of a replica, as {@code spec/cib/CibNode} has them. */
+/** Converts a replica's states, events and effects for {@code spec/cib/CibNode}. */
 public final class CibBinding implements Binding<CibState, CibEvent, CibEffect> {
 
   private static final Tla NO_EPOCH = Tla.tuple(Tla.of(0), Tla.of(0));
@@ -66,7 +66,7 @@ public final class CibBinding implements Binding<CibState, CibEvent, CibEffect> 
         .orElse(Tla.tuple());
   }
 
-  /** An epoch; nobody has opened the one before all. */
+  /** Converts an epoch. {@code BEFORE_ALL} has no coordinator, and becomes {@code NO_EPOCH}. */
   public Tla epoch(Epoch epoch) {
     return epoch.equals(StoredCib.BEFORE_ALL) ? NO_EPOCH : names.epoch(epoch);
   }
@@ -271,7 +271,6 @@ public final class CibBinding implements Binding<CibState, CibEvent, CibEffect> 
     };
   }
 
-  /** An epoch, or none. */
   public Tla epoch(Optional<Epoch> epoch) {
     return epoch.map(this::epoch).orElse(NO_EPOCH);
   }

@@ -11,7 +11,7 @@ public interface CibContents {
   /** Returns the value that identifies a configuration. */
   Tla is(Cib cib);
 
-  /** Returns that value for a configuration given by its digest. It must have been seen before. */
+  /** Returns the value that identifies a configuration, given a digest that was seen before. */
   Tla is(Digest digest);
 
   /** Returns the kind of a requested change. */

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Claims and their surroundings, as {@code spec/recovery/ClaimRules} has them. */
+/** Converts claims and their {@code Surroundings} for {@code spec/recovery/ClaimRules}. */
 record ClaimValues(Function<NodeName, Tla> nodes) {
 
-  /** The configured id, and the rest with the number of an instance. */
+  /** Splits a resource id into the configured id and the suffix with the instance number. */
   static Tla id(String resource) {
     String configured = Allowances.configuredId(resource);
     return Tla.tuple(Tla.of(configured), Tla.of(resource.substring(configured.length())));

@@ -10,7 +10,7 @@ import io.systole.protocol.election.Round;
 import io.systole.protocol.election.Vote;
 import java.util.TreeMap;
 
-/** States, events and effects of the election, as {@code spec/election/ElectionNode} has them. */
+/** Converts the election's states, events and effects for {@code spec/election/ElectionNode}. */
 public record ElectionBinding(Names names)
     implements Binding<ElectionState, ElectionEvent, ElectionEffect> {
 
@@ -61,7 +61,7 @@ public record ElectionBinding(Names names)
     };
   }
 
-  /** A vote on the bus. */
+  /** Converts a vote into a message of the specification. */
   public Tla vote(Vote vote) {
     return Tla.record("round", round(vote.round()), "seen", names.epoch(vote.seen()));
   }

@@ -28,9 +28,9 @@ import io.systole.protocol.fencing.Unfencing;
 import java.util.TreeMap;
 
 /**
- * States, events and effects of a fencer, as {@code spec/fencing/FencingNode} has them.
+ * Converts a fencer's states, events and effects for {@code spec/fencing/FencingNode}.
  *
- * @param values of operations and messages
+ * @param values the converter of operations and messages
  */
 public record FencingBinding(FencingValues values)
     implements Binding<FencingState, FencingEvent, FencingEffect> {
@@ -248,7 +248,7 @@ public record FencingBinding(FencingValues values)
     };
   }
 
-  /** The specification has no clock: an agent was late if it took time and is not run again. */
+  /** The specification has no clock, so an agent is late if it took time and is not retried. */
   @Override
   public Tla event(FencingState pre, FencingEvent event, Step<FencingState, FencingEffect> step) {
     if (event instanceof FencingEvent.AgentFinished ended) {

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Operations, calls and messages of fencers, as {@code spec/fencing/FencingNode} has them.
+ * Converts fencing operations, calls and messages for {@code spec/fencing/FencingNode}.
  *
- * @param devices the ids of all devices, sorted: the first is 1
+ * @param devices the sorted ids of all devices; the specification numbers them from 1
  */
 public record FencingValues(Names names, ImmutableList<String> devices) {
 

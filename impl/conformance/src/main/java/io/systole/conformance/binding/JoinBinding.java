@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** States, events and effects of the join sequence, as {@code spec/join/JoinNode} has them. */
+/** Converts the join machine's states, events and effects for {@code spec/join/JoinNode}. */
 public record JoinBinding(Names names) implements Binding<JoinState, JoinEvent, JoinEffect> {
 
   private static final Tla NOBODY = Tla.of(0);
@@ -59,7 +59,7 @@ public record JoinBinding(Names names) implements Binding<JoinState, JoinEvent, 
     return Tla.record("cib", cib(held.summary()), "replicas", names.view(held.replicas()));
   }
 
-  /** A CIB in short; equal versions of one term have equal digests, so the digest is omitted. */
+  /** Converts a CIB summary, without the digest: equal versions of a term have equal digests. */
   public Tla cib(CibSummary summary) {
     CibVersion version = summary.version();
     return Tla.record(
@@ -131,7 +131,7 @@ public record JoinBinding(Names names) implements Binding<JoinState, JoinEvent, 
     };
   }
 
-  /** A message on the bus. The reason of a refusal is for people. */
+  /** Converts a message. The reason of a refusal is only for people, so it is omitted. */
   public Tla message(JoinMessage message) {
     Tla type = Tla.of(message.getClass().getSimpleName());
     return switch (message) {

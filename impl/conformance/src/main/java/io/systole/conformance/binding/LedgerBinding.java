@@ -25,10 +25,10 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * States, events and effects of the ledger, as {@code spec/recovery/LedgerNode} has them.
+ * Converts the ledger's states, events and effects for {@code spec/recovery/LedgerNode}.
  *
  * @param numbers gives each key a number, in the order of the keys
- * @param places of all nodes. The specification has no limit per node
+ * @param places gives one operation limit for all nodes; the specification has none per node
  */
 public record LedgerBinding(
     Function<NodeName, Tla> nodes,
@@ -36,7 +36,7 @@ public record LedgerBinding(
     Function<ActionLimits, Tla.Function> places)
     implements Binding<LedgerState, LedgerEvent, LedgerEffect> {
 
-  /** The bound of a lane on one node, which the specification leaves out. */
+  /** Mirrors {@code Occupancy.MAX_PER_NODE}, a limit that the specification does not model. */
   private static final int LANE = 160;
 
   /** The binding for one step of a trace; empty if the specification does not cover that step. */
@@ -64,7 +64,7 @@ public record LedgerBinding(
             node -> Tla.of(NodeName.key(node.value())),
             key -> ordered.indexOf(key) + 1,
             limits ->
-                // The text separates limits that are equal for these nodes.
+                // "perNode" distinguishes limits that differ only for other nodes.
                 places(
                         sites.stream()
                             .findFirst()
@@ -73,7 +73,7 @@ public record LedgerBinding(
                     .with("perNode", Tla.of(limits.places() + " " + limits.otherPlaces()))));
   }
 
-  /** The fields of limits that give each node these places. */
+  /** Converts an operation limit that applies to every node into the specification's fields. */
   public static Tla.Function places(ActionLimits.Places all) {
     return (Tla.Function)
         Tla.record("places", Tla.of(all.count()), "withProbes", Tla.of(all.withProbes()));
@@ -170,7 +170,7 @@ public record LedgerBinding(
     return keys.stream().map(this::key).toList();
   }
 
-  /** The specification has one queue in place of the machine's many. */
+  /** Merges the machine's queues in order of turn, because the specification has one queue. */
   private static List<OrderRequest> byTurn(WaitingOrders waiting) {
     return waiting.queues().values().stream()
         .flatMap(Collection::stream)

@@ -13,14 +13,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Maps nodes to the numbers of the specifications. They count from 1 in the order of the names, so
- * the least name has the least number.
+ * Maps nodes to the numbers that the specifications use. The numbers follow the order of the names,
+ * so the least name has the least number.
  *
- * @param first the number of the least name
+ * @param first the number of the least name, by default 1
  */
 public record Names(ImmutableList<NodeName> nodes, long first) {
 
-  /** No counter of a step gets so far, and {@code LargeNumbers} leaves it alone. */
+  /** A first node number above all counters, and below the limit of {@code LargeNumbers}. */
   private static final long RECOGNISABLE = 987_654_001;
 
   private static final Pattern NUMBER = Pattern.compile("\\b\\d{9}\\b");
@@ -29,12 +29,12 @@ public record Names(ImmutableList<NodeName> nodes, long first) {
     this(nodes, 1);
   }
 
-  /** The given nodes, with numbers that {@link #named} can distinguish from all others. */
+  /** Numbers the nodes so that {@link #named} can distinguish them from other numbers. */
   public static Names recognisable(ImmutableSortedSet<NodeName> nodes) {
     return new Names(nodes.asList(), RECOGNISABLE);
   }
 
-  /** The text of a value with the name of each recognisable node in the place of its number. */
+  /** Replaces each node number from {@code recognisable} in the text by the node's name. */
   public String named(String text) {
     return NUMBER
         .matcher(text)
@@ -46,7 +46,7 @@ public record Names(ImmutableList<NodeName> nodes, long first) {
         });
   }
 
-  /** The nodes {@code n1} to {@code n}count. */
+  /** Creates {@code count} nodes named {@code n1}, {@code n2}, and so on. */
   public static Names count(int count) {
     return new Names(
         IntStream.rangeClosed(1, count)
@@ -54,7 +54,7 @@ public record Names(ImmutableList<NodeName> nodes, long first) {
             .collect(ImmutableList.toImmutableList()));
   }
 
-  /** The given nodes. */
+  /** Numbers the given nodes from 1. */
   public static Names of(ImmutableSortedSet<NodeName> nodes) {
     return new Names(nodes.asList());
   }
@@ -75,18 +75,18 @@ public record Names(ImmutableList<NodeName> nodes, long first) {
     return Tla.set(some.stream().map(this::node).toList());
   }
 
-  /** An epoch, as {@code spec/lib/Epochs.tla} has it. */
+  /** Converts an epoch for {@code spec/lib/Epochs.tla}. */
   public Tla epoch(Epoch epoch) {
     return Tla.tuple(Tla.of(epoch.number()), node(epoch.coordinator()));
   }
 
-  /** Returns a view in the form in which a node receives it. */
+  /** Converts a view into the message that a node receives in the specification. */
   public Tla heard(View view) {
     return Tla.record(
         "type", Tla.of("View"), "id", view(view.id()), "members", nodes(view.members()));
   }
 
-  /** A view's name, as {@code spec/lib/Bus.tla} has it. */
+  /** Converts a view's id for {@code spec/lib/Bus.tla}. */
   public Tla view(ViewId view) {
     return Tla.tuple(Tla.of(view.number()), node(view.creator()));
   }

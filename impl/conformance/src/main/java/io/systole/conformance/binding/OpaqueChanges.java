@@ -14,15 +14,15 @@ import io.systole.xml.Digest;
 import java.util.function.Function;
 
 /**
- * Replicas whose CIBs are known only by their digests. The specification does not define edits, so
- * what a change has made is taken from the step itself. All that follows from it is checked.
+ * The binding for replicas whose CIBs are known only by digest. The specification does not define
+ * edits, so a change's result is taken from the step. The rest of the step is checked.
  */
 public final class OpaqueChanges implements Binding<CibState, CibEvent, CibEffect> {
 
   /**
    * The result of a change to a CIB.
    *
-   * @param kind as {@code spec/cib/CibTrace} calls it
+   * @param kind the kind of the change, as named in {@code spec/cib/CibTrace}
    */
   public record Outcome(String kind, Cib after) {}
 
@@ -34,7 +34,7 @@ public final class OpaqueChanges implements Binding<CibState, CibEvent, CibEffec
   private final CibBinding binding;
   private final Judge judge;
 
-  /** Both functions give the digest of a configuration: of a CIB, and of a CIB's digest. */
+  /** Both functions return a configuration's digest, given a CIB or the digest of a CIB. */
   public OpaqueChanges(
       Names names, Function<Cib, String> ofCib, Function<Digest, String> ofDigest) {
     this(
@@ -44,7 +44,7 @@ public final class OpaqueChanges implements Binding<CibState, CibEvent, CibEffec
         (change, pre, step) -> new Outcome(kind(change, pre, step), step.state().copy().cib()));
   }
 
-  /** For replicas whose whole CIBs are at hand, so that their steps need not be believed. */
+  /** For replicas with complete CIBs: {@code judge} computes each change's result itself. */
   public OpaqueChanges(
       Names names, Function<Cib, String> ofCib, Function<Digest, String> ofDigest, Judge judge) {
     this.binding = new CibBinding(names, new Contents(ofCib, ofDigest));

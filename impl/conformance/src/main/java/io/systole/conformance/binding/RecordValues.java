@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 /**
  * Converts the records of a machine into TLA+ records with the same fields.
  *
- * <p>It adds the field {@code type} to each record of a sealed interface.
+ * <p>Each record of a sealed interface gets the additional field {@code type}.
  *
- * <p>It omits XML and the fields {@code reason}, {@code remedy} and {@code label}.
+ * <p>XML and the fields {@code reason}, {@code remedy} and {@code label} are omitted.
  */
 public record RecordValues(Names names) {
 
@@ -35,7 +35,7 @@ public record RecordValues(Names names) {
   private static final ImmutableSet<Class<?>> CARRIED =
       ImmutableSet.of(Element.class, TransitionGraph.class, OrderRequest.class);
 
-  /** Looking up the fields of a record takes longer than converting it. */
+  /** A cache, because looking up a record's fields takes longer than converting the record. */
   private static final ClassValue<List<RecordComponent>> SPECIFIED =
       new ClassValue<>() {
         @Override
@@ -51,7 +51,7 @@ public record RecordValues(Names names) {
         && !(field.getDeclaringRecord() == View.class && field.getName().equals("id"));
   }
 
-  /** Durations are milliseconds. A key, a version and a deleted element are single numbers. */
+  /** Converts a value. Durations become milliseconds; keys, versions and deletions, numbers. */
   public Tla of(Object value) {
     return switch (value) {
       case Boolean truth -> Tla.of(truth);
@@ -77,7 +77,7 @@ public record RecordValues(Names names) {
     };
   }
 
-  /** The binding of a machine whose values are all of this kind. */
+  /** Returns a binding that converts all states, events and effects with {@code of}. */
   public <S, E, F> Binding<S, E, F> binding() {
     return new Binding<>() {
       @Override

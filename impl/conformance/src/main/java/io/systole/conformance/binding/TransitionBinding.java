@@ -13,9 +13,7 @@ import io.systole.protocol.transition.TransitionRun;
 import io.systole.protocol.transition.TransitionState;
 import java.util.TreeMap;
 
-/**
- * States, events and effects of a transition, as {@code spec/transition/TransitionNode} has them.
- */
+/** Converts states, events and effects for {@code spec/transition/TransitionNode}. */
 public final class TransitionBinding
     implements Binding<TransitionState, TransitionEvent, TransitionEffect> {
 
@@ -39,7 +37,7 @@ public final class TransitionBinding
     return Tla.of(status.name());
   }
 
-  /** A graph, as far as it decides what is done when. */
+  /** Converts the parts of a graph that decide when each action runs. */
   public static Tla graph(TransitionGraph graph) {
     TreeMap<Tla, Tla> actions = new TreeMap<>();
     graph.actions().forEach((id, action) -> actions.put(Tla.of(id), action(action)));

@@ -1,4 +1,4 @@
-/** How the states, events and effects of the machines are values of their specifications. */
+/** Converts the machines' states, events and effects into values of their specifications. */
 @NullMarked
 package io.systole.conformance.binding;
 

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 public record Label(String action, ImmutableSortedMap<String, String> arguments)
     implements Comparable<Label> {
 
-  /** The parameter of an action that names the deciding guard; "Taken" if none refused. */
+  /** The action parameter that names the refusing guard, or is "Taken" if no guard refused. */
   public static final String OUTCOME = "o";
 
-  /** The outcome of the step, or nothing for what the world does. */
+  /** The outcome of the step; empty for an action of the environment. */
   public String outcome() {
     return argument(OUTCOME);
   }

@@ -14,8 +14,8 @@ import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 
 /**
- * All states of a model and all labelled edges between them, each once. States are numbered in the
- * order in which they were found, so that a lesser number is never deeper.
+ * All states of a model and the labelled edges between them, without duplicates. States are
+ * numbered in the order of discovery, so a state with a lower number is never deeper.
  */
 public final class StateGraph {
 
@@ -30,9 +30,9 @@ public final class StateGraph {
   private final BitSet expanded = new BitSet();
 
   /**
-   * An empty graph.
+   * Creates an empty graph.
    *
-   * @param variables of the specification, sorted
+   * @param variables the sorted names of the specification's variables
    */
   public StateGraph(ImmutableList<String> variables) {
     this.variables = variables;
@@ -41,7 +41,7 @@ public final class StateGraph {
   /** One state: the value of each variable, as a text of TLA+, in the order of the variables. */
   public record State(ImmutableList<String> values) {}
 
-  /** The state's number; a state that is new gets the next one. */
+  /** Adds a state unless it is known, and returns its number. */
   public int add(ImmutableList<String> values) {
     State state = new State(shared(values));
     Integer known = numbers.putIfAbsent(state, states.size());
@@ -59,7 +59,7 @@ public final class StateGraph {
     }
   }
 
-  /** All edges of one state at once; what is given twice counts once. */
+  /** Sets all outgoing edges of a state. Duplicate edges count once. */
   public void addEdges(int from, List<Edge> out) {
     expanded.set(from);
     edges.set(
@@ -71,12 +71,12 @@ public final class StateGraph {
             .toArray());
   }
 
-  /** Whether a state's edges are known: of a graph that was not walked to its end, not all are. */
+  /** Whether a state's edges are known. An exploration that ended early leaves some unknown. */
   public boolean isExpanded(int state) {
     return expanded.get(state);
   }
 
-  /** An edge of a state. */
+  /** An outgoing edge, with the number of its target state. */
   public record Edge(Label label, int to) {}
 
   public ImmutableList<String> variables() {
@@ -87,7 +87,7 @@ public final class StateGraph {
     return states.get(number);
   }
 
-  /** The number of a state, or -1 if the graph has none like it. */
+  /** The number of a state, or -1 if the graph does not contain the state. */
   public int find(State state) {
     return numbers.getOrDefault(state, -1);
   }
@@ -112,7 +112,7 @@ public final class StateGraph {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** A state's edges as numbers, sorted: the label's above, the state's below. */
+  /** A state's sorted edges, each with the label in the high 32 bits and the target below. */
   public long[] rawEdges(int from) {
     return edges.get(from);
   }
@@ -130,12 +130,12 @@ public final class StateGraph {
     return labels;
   }
 
-  /** Whether an edge has a label of some kind. */
+  /** Whether the label of any edge matches the predicate. */
   public boolean hasLabel(Predicate<Label> kind) {
     return labels.stream().anyMatch(kind);
   }
 
-  /** How many edges each label has. */
+  /** Passes each label and its number of edges to the consumer. */
   public void countLabels(ObjLongConsumer<Label> told) {
     long[] counts = new long[labels.size()];
     for (long[] out : edges) {
@@ -168,7 +168,7 @@ public final class StateGraph {
     return deepest;
   }
 
-  /** The labels on a shortest path from an initial state. */
+  /** The labels on a shortest path from an initial state to the given state. */
   public ImmutableList<Label> wayTo(int state) {
     int[] from = new int[size()];
     int[] by = new int[size()];
@@ -207,7 +207,7 @@ public final class StateGraph {
     return new LinkedHashMap<>(changes);
   }
 
-  /** A variable's value before and after. */
+  /** A variable's values in two states. */
   public record Change(String before, String after) {}
 
   private int labelNumber(Label label) {

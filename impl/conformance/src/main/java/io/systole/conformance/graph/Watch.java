@@ -1,12 +1,12 @@
 package io.systole.conformance.graph;
 
-/** Watches a graph while it is walked, and ends the walk when more would add no information. */
+/** Observes the exploration of a state graph, and ends it when enough is known. */
 @FunctionalInterface
 public interface Watch {
 
-  /** Nothing ends the walk. */
+  /** Never ends the exploration. */
   Watch NONE = (graph, state) -> true;
 
-  /** Whether the walk goes on, after all edges of {@code state} were added. */
+  /** Whether to continue exploring. Called after all edges of {@code state} were added. */
   boolean goesOn(StateGraph graph, int state);
 }

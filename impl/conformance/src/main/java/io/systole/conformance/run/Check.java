@@ -1,10 +1,10 @@
 package io.systole.conformance.run;
 
-/** One rule about a run. */
+/** Checks one rule on the traces of a cluster run. */
 interface Check {
-  /** Receives each step. The steps of one process come in their order. */
+  /** Receives each step. The steps of one process arrive in the order in which they ran. */
   void read(Line line);
 
-  /** Reports the problems that need all steps. */
+  /** Called after the last step, to report the problems that only the whole run shows. */
   default void finish() {}
 }

@@ -16,20 +16,20 @@ final class ConfirmedFencings implements Check {
 
   /** The fencings of one controller. */
   private static final class Controller {
-    /** The targets of the fencings in its transitions, by transition and action. */
+    /** The fencing targets of the controller's current step, by transition and action. */
     final Map<Value, String> targets = new HashMap<>();
 
-    /** The targets of earlier steps. A remote node without resources is done in the same step. */
+    /** Targets from earlier steps. A remote node without resources is done within one step. */
     final Map<Value, String> awaited = new HashMap<>();
 
-    /** The steps of the transition, in the controller's next step, that end a fencing well. */
+    /** The targets that a transition counted as fenced. The controller's next line checks them. */
     final Map<String, Place> done = new TreeMap<>();
 
     final Set<Value> requests = new HashSet<>();
     final Set<String> successes = new HashSet<>();
     final Map<String, Place> failures = new HashMap<>();
 
-    /** The nodes of its views. They are no remote nodes. */
+    /** The nodes that were in a view of this controller, and so are not remote nodes. */
     final Set<String> clusterNodes = new HashSet<>();
   }
 

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Promise 1: a DC does not count a failed start or stop as done. It would start the resource on
- * another node after a failed stop.
+ * Promise 1: a DC does not count a failed start or stop as done. Otherwise the DC would start the
+ * resource on another node after a failed stop.
  */
 final class ConfirmedOperations implements Check {
   private static final int PROMISE = 1;

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The traced machines work with the messages and views of their controller, and the controller with
- * their messages and states.
+ * Checks that the traced machines of a controller (its parts) receive the controller's messages and
+ * views unchanged, and that the controller has their messages and states.
  */
 final class ControllerParts implements Check {
   private static final ImmutableSet<String> PARTS =
@@ -23,7 +23,7 @@ final class ControllerParts implements Check {
 
   private final Findings findings;
 
-  /** The steps of parts that precede the controller's next step. */
+  /** For each controller, the steps of its machines that precede its next step. */
   private final Map<Line.Life, List<Line>> pending = new HashMap<>();
 
   ControllerParts(Findings findings) {
@@ -84,12 +84,12 @@ final class ControllerParts implements Check {
     last.forEach((name, part) -> same(whole, whole.state().at(name), part, part.state()));
   }
 
-  /** The machine of the nodes receives a view together with facts of the CIB. */
+  /** A step's arguments, without the CIB facts that {@code Nodes} receives with a view. */
   private static Value withoutFacts(Line part) {
     return part.machine().equals("Nodes") ? part.args().only("view") : part.args();
   }
 
-  /** The arguments that the controller's event has for a part's step. */
+  /** The arguments that the step {@code part} should receive from the controller's event. */
   private static Optional<Value> given(Line whole, Line part) {
     Value sender = whole.args().at("sender");
     Value message = whole.args().at("message");
@@ -97,7 +97,7 @@ final class ControllerParts implements Check {
       case "VoteDelivered" -> Optional.of(Value.of("sender", sender, "vote", message.at("vote")));
       case "MessageDelivered" ->
           Optional.of(Value.of("sender", sender, "message", message.at("message")));
-      // A controller that stands aside makes a view of its own when a daemon's time is over.
+      // When a daemon times out, the controller stands aside and creates a view itself.
       case "ViewChanged" ->
           Optional.of(whole.args().only("view")).filter(_ -> !whole.action().equals("TimerFired"));
       case "CibTold" -> Optional.of(whole.args().only("held"));

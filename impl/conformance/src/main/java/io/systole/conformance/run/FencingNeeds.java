@@ -7,7 +7,7 @@ import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.stream.Stream;
 
-/** An administrator can allow the recovery of a resource without a fencing. */
+/** Finds out from a CIB whether a resource may be recovered only after a fencing. */
 final class FencingNeeds {
   private static final ImmutableSet<String> SWITCHES =
       ImmutableSet.of("fencing-enabled", "stonith-enabled");
@@ -15,7 +15,7 @@ final class FencingNeeds {
 
   private FencingNeeds() {}
 
-  /** Whether the resource needs a fencing, whichever rules of the CIB apply. */
+  /** Whether the resource needs fencing, regardless of which rules of the CIB apply. */
   static boolean of(Element cib, String resource) {
     AttributeSets sets = new AttributeSets(cib);
     boolean enabled =
@@ -39,7 +39,7 @@ final class FencingNeeds {
     return cib.at("configuration", name).stream();
   }
 
-  /** The resources of a bundle have names that begin with its own. */
+  /** The id of a bundle's resource begins with the id of the bundle. */
   private static boolean defines(Element top, String resource) {
     return (top.is("bundle") && resource.startsWith(top.id()))
         || top.descendants().anyMatch(part -> part.id().equals(resource));

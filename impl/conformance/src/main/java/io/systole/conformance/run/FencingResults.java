@@ -17,7 +17,7 @@ final class FencingResults implements Check {
   /** The line in which an operation has ended, by fencer and operation. */
   private final Map<List<Object>, Place> ended = new HashMap<>();
 
-  /** A wrong record stays in the state, and counts once per fencer and operation. */
+  /** The problems already reported, by fencer and operation: a wrong record stays in the state. */
   private final Set<List<Object>> reported = new HashSet<>();
 
   private record Decision(Place place, String node, Value result) {}
@@ -45,7 +45,7 @@ final class FencingResults implements Check {
     }
   }
 
-  /** Others presume a loss until they receive the originator's decision, so a loss is none. */
+  /** Ignores {@code LOST}, which peers presume until they receive the originator's decision. */
   private void compare(Line line, Value record) {
     Value status = record.at("conclusion", "status");
     if (!status.isThere() || status.is("LOST")) {

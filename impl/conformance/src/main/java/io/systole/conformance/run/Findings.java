@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The problems of a run. */
+/** Collects the problems that the checks find in a run. */
 final class Findings {
   private final Map<Place, Set<TraceProblem>> problems =
       new TreeMap<>(Comparator.comparing(Place::file).thenComparingLong(Place::line));
@@ -20,9 +20,9 @@ final class Findings {
   }
 
   /**
-   * Notes a broken promise.
+   * Records a broken promise.
    *
-   * @param promise its number in {@code ARCHITECTURE.md}
+   * @param promise the promise's number in {@code ARCHITECTURE.md}
    */
   void broken(int promise, Place place, String detail) {
     add(place, TraceProblem.Kind.BROKEN_PROMISE, "promise " + promise + ": " + detail);
@@ -34,7 +34,7 @@ final class Findings {
         .add(new TraceProblem(kind, place.line(), detail));
   }
 
-  /** The first problems of each file. Later ones mostly follow from them. */
+  /** The first problems of each file. Later problems are mostly their consequences. */
   ImmutableListMultimap<String, TraceProblem> byFile() {
     ImmutableListMultimap.Builder<String, TraceProblem> all = ImmutableListMultimap.builder();
     Map<String, Integer> counts = new HashMap<>();

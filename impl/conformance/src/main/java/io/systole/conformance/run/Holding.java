@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A node may have a resource started or promoted, because its executor has begun the agent.
+ * Records that a node may have a resource started or promoted, because its executor ran the agent.
  *
- * @param place the line in which the agent began
+ * @param place the trace line in which the agent was started
  * @param limit how many instances may have the role, according to the order
  * @param needsFencing false for a remote node's connection, which moves without a fencing
  */
@@ -20,12 +20,12 @@ record Holding(Place place, String node, Role role, long limit, boolean needsFen
       ImmutableSet.of(Task.STOP, Task.MIGRATE_TO, Task.DELETE);
 
   /**
-   * A promoted instance has both roles.
+   * A resource as started or as promoted. A promoted instance has both roles.
    *
-   * @param resource with the number of the instance, if it is one of a unique clone
+   * @param resource the resource id, with the instance number if the clone is unique
    */
   record Role(String resource, boolean promoted) {
-    /** Whether both count against one limit. */
+    /** Whether this role and {@code other} count against the same limit. */
     boolean competesWith(Role other) {
       return promoted ? other.promoted && primitive().equals(other.primitive()) : equals(other);
     }
@@ -45,7 +45,7 @@ record Holding(Place place, String node, Role role, long limit, boolean needsFen
     }
   }
 
-  /** Empty unless the order starts a resource that may run once, or promotes an instance. */
+  /** The holding that an order begins by a promotion, or by starting a run-once resource. */
   static Optional<Holding> begunBy(Line line, Value order) {
     Task operation = Task.of(order.at("operation", "name").text());
     Value parameters = order.at("parameters");

@@ -12,30 +12,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The holdings of all nodes, as the traces of their executors show them. */
+/** Tracks which nodes may hold which resources, from the traces of their executors. */
 final class Holdings {
   private final Map<Line.Life, Executor> executors = new HashMap<>();
   private final Map<Value, Holding> byKey = new HashMap<>();
   private final Map<Stay, ImmutableList<Holding>> carried = new HashMap<>();
   private final Map<Holding, End> ends = new HashMap<>();
 
-  /** By the key of a failed stop or demotion, or of a probe: the holdings that it has left. */
+  /** The holdings that outlasted a probe or a failed stop or demotion, by the order's key. */
   private final SetMultimap<Value, Holding> survivors = HashMultimap.create();
 
-  /** The time in which a node obeys one epoch. */
+  /** The period during which a node obeys one epoch. */
   record Stay(String node, Value epoch) {}
 
   /**
    * The end of a holding.
    *
-   * @param ordered false if a result has shown that the resource has left its role by itself
+   * @param ordered false if a result showed that the resource left its role without an order
    */
   record End(Value epoch, boolean ordered) {}
 
   private static final class Executor {
     final Map<Holding.Role, Holding> held = new LinkedHashMap<>();
 
-    /** The holdings that a running call may end, by its key. */
+    /** The holdings that a running call may end, by the key of the call's order. */
     final Map<Value, List<Holding>> ending = new HashMap<>();
 
     Value epoch = Value.of();
@@ -123,7 +123,7 @@ final class Holdings {
     ends.put(holding, new End(executor.epoch, ordered));
   }
 
-  /** The holding that the order with this key has begun, if an executor has run it. */
+  /** The holding begun by the order with this key, if an executor has run the order. */
   Optional<Holding> begunBy(Value key) {
     return Optional.ofNullable(byKey.get(key));
   }
@@ -137,7 +137,7 @@ final class Holdings {
     return Optional.ofNullable(ends.get(holding));
   }
 
-  /** Whether the result of the order with this key shows that the holding goes on. */
+  /** Whether the result of the order with this key shows that the holding continues. */
   boolean survives(Holding holding, Value key) {
     return survivors.containsEntry(key, holding);
   }

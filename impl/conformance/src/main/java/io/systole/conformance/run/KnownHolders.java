@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The holdings of which one controller has seen no end. A node is dropped whenever the controller
- * may have missed an order for it or its fencing, and is known again when it joins an epoch.
+ * Tracks the resources that nodes still hold, as far as one controller knows. A node is dropped
+ * when the controller may have missed its fencing or an order to it, until it joins an epoch.
  */
 final class KnownHolders {
   private static final int PROMISE = 1;
@@ -20,10 +20,10 @@ final class KnownHolders {
   private final Findings findings;
   private final Map<String, Member> members = new TreeMap<>();
 
-  /** The nodes that were fenced or dismissed since they have last entered the view. */
+  /** The nodes that were fenced or ordered to shut down since they last entered the view. */
   private final Set<String> cleared = new HashSet<>();
 
-  /** A second confirmation of an epoch, or a second copy of an order, is no news. */
+  /** The confirmations seen. A repeated confirmation of an epoch, or order, is ignored. */
   private final Set<Holdings.Stay> stays = new HashSet<>();
 
   private final Set<Value> keys = new HashSet<>();
@@ -40,7 +40,7 @@ final class KnownHolders {
     this.findings = findings;
   }
 
-  /** A newcomer may know of a fencing or a stop in another partition. */
+  /** A new node may know of a fencing or stop in another partition, so absent nodes are dropped. */
   void view(List<String> nodes) {
     List<String> newcomers = nodes.stream().filter(node -> !view.contains(node)).toList();
     if (!newcomers.isEmpty()) {
@@ -66,11 +66,11 @@ final class KnownHolders {
     members.remove(node);
   }
 
-  /** A node confirms an epoch after its executor has adopted it, and before any order of it. */
+  /** A node confirms an epoch after its executor adopts it, and before the epoch's first order. */
   void join(String sender, Value message) {
     Value epoch = message.at("epoch");
     if (epoch.isThere() && !epoch.at("coordinator").is(self)) {
-      // That DC may fence the nodes of earlier epochs.
+      // Another node is the DC, and may fence the nodes of earlier epochs.
       members.values().removeIf(member -> !member.epoch().equals(epoch));
     }
     if (message.type().equals("JoinConfirm")) {
@@ -119,14 +119,14 @@ final class KnownHolders {
           .filter(held -> stands(held, member.epoch(), epoch))
           .forEach(rivals::add);
     }
-    // An administrator may have lowered the limit, so the greatest one counts.
+    // An administrator may have lowered the limit, so the greatest limit counts.
     long limit = rivals.stream().mapToLong(Holding::limit).reduce(begun.limit(), Math::max);
     if (!rivals.isEmpty() && rivals.size() >= limit) {
       findings.broken(PROMISE, begun.place(), text(begun, rivals.getFirst(), limit, order));
     }
   }
 
-  /** Whether no DC can have learnt of an end of the holding without this controller. */
+  /** Whether the holding still counts: no DC can have seen it end unless this controller has. */
   private boolean stands(Holding held, Value joined, Value epoch) {
     var end = holdings.endOf(held).filter(one -> one.epoch().equals(joined));
     if (view.contains(held.node()) && joined.equals(epoch)) {

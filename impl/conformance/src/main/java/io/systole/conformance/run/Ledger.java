@@ -10,14 +10,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Compares the values that roles hand to each other. They have no IDs, and the sender's trace may
- * end early or lack a process. So a value that nobody has sent is a problem in two cases only:
+ * Compares the values that the roles of a node send to each other. The values have no IDs, and the
+ * sender's trace may end early or lack a process. So a value that no trace shows as sent is a
+ * problem in only two cases.
  *
- * <ul>
- *   <li>It takes the place of the sender's next value about the same subject, which never arrives.
- *   <li>It arrives between two values of one process of the sender, which a connection keeps in
- *       order.
- * </ul>
+ * <p>Either the value replaces the sender's next value about the same subject, which never arrives.
+ * Or it arrives between two values from one sending process, which a connection keeps in order.
  */
 final class Ledger {
   private final Findings findings;
@@ -26,7 +24,7 @@ final class Ledger {
   private final Set<Fact> sentByManyProcesses = new HashSet<>();
   private final Set<Fact> notAwaited = new HashSet<>();
 
-  /** For each value the index of the one that followed when it was last sent. */
+  /** For each value, the index of the value that followed its last sending in {@code bySubject}. */
   private final Map<Fact, Integer> successors = new HashMap<>();
 
   private final Set<Subject> withGaps = new HashSet<>();
@@ -35,9 +33,9 @@ final class Ledger {
   /**
    * The topic of a value, such as one order or one attribute.
    *
-   * @param node where the sender runs; empty if it may run on any node
-   * @param machine the sender
-   * @param kind in words, for the problem
+   * @param node the sender's node; empty if the sender may run on any node
+   * @param machine the sending machine
+   * @param kind the name for this kind of value in the text of a problem
    */
   record Subject(String node, String machine, String kind, String key) {
     Fact is(Value value) {
@@ -49,13 +47,13 @@ final class Ledger {
 
   /** How a received value is judged. */
   enum Weight {
-    /** It must have been sent. It is never delayed or repeated, so it marks a point in time. */
+    /** The value must have been sent. It is never delayed or repeated, so it marks a time. */
     IN_ORDER,
-    /** It must have been sent. */
+    /** The value must have been sent. */
     CHECKED,
-    /** It must have been sent, but the earlier values of its subject went to another process. */
+    /** The value must have been sent, but earlier values of its subject went to another process. */
     ENCLOSED,
-    /** It may come from a shell, which has no trace. */
+    /** The value may come from a shell, which writes no trace. */
     UNCHECKED
   }
 
@@ -81,7 +79,7 @@ final class Ledger {
     successors.put(fact, all.size());
   }
 
-  /** Notes a value that the sender's shell may send or keep back. */
+  /** Records a value that the sender's shell may either send or withhold. */
   void perhapsSent(Line line, Fact fact) {
     sent(line, fact);
     withGaps.add(fact.subject());

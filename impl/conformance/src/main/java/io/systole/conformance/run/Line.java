@@ -2,9 +2,9 @@ package io.systole.conformance.run;
 
 import java.util.List;
 
-/** A step of a trace. */
+/** One step of a trace: its position in the file, and its JSON fields. */
 record Line(Place place, Value fields) {
-  /** One machine of a node, from the start of its process to the end. */
+  /** Identifies one machine of a node during the lifetime of one process. */
   record Life(String node, String machine, long incarnation) {
     Life of(String otherMachine) {
       return new Life(node, otherMachine, incarnation);

@@ -9,12 +9,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** A message between nodes arrives as it was sent, and under the name of its sender. */
+/** Checks that each message between nodes arrives unchanged and names its true sender. */
 final class Messages implements Check {
-  /** The effects that {@link Sends}. Each has the content of the event that it becomes. */
+  /** The {@link Sends} effects. Each has the same content as the receiver's event. */
   private static final ImmutableSet<String> SENDS = ImmutableSet.of("Multicast", "AnnounceEpoch");
 
-  /** The machines that have a group of their own. The parts of a controller have none. */
+  /** The machines with their own messaging group. Those inside a controller have no group. */
   private static final ImmutableSet<String> MACHINES =
       ImmutableSet.of("Controller", "Cib", "Fencing", "Attributes");
 
@@ -24,7 +24,7 @@ final class Messages implements Check {
   private final Set<String> machinesWithIds = new HashSet<>();
   private final List<Copy> withoutId = new ArrayList<>();
 
-  /** Two roles of a node may have one incarnation, so the ID alone is not unique. */
+  /** Includes the machine, because two roles of a node may share an incarnation and so an ID. */
   private record Id(String machine, String text) {}
 
   private record Copy(Place place, Line.Life life, Value content) {}

@@ -9,7 +9,7 @@ import io.systole.protocol.executor.Outcome;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 
-/** An order for an executor in one form, whether a trace has it as XML or as a record. */
+/** Converts an order for an executor to one form, whether a trace has XML or a record. */
 final class Orders {
 
   private Orders() {}
@@ -18,7 +18,7 @@ final class Orders {
     return order.only("resource", "agent", "operation", "parameters");
   }
 
-  /** An {@code <rsc_op>} that is no valid order equals no other value. */
+  /** Parses an {@code <rsc_op>}. Invalid input yields a value that equals no valid order. */
   static Value ofXml(Value operation) {
     try {
       return ofRecord(
@@ -34,7 +34,7 @@ final class Orders {
         && order.at("operation", "intervalMillis").number() == 0;
   }
 
-  /** Whether an entry of an executor reports a success, or a resource that runs. */
+  /** Whether an executor's result entry reports a success or a running resource. */
   static boolean hasEndedWell(Value entry) {
     long rc = entry.at("outcome", "rcCode").number();
     return entry.at("outcome", "opStatus").number() == Outcome.DONE

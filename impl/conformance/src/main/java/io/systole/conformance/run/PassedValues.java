@@ -3,8 +3,8 @@ package io.systole.conformance.run;
 import io.systole.protocol.executor.OperationOrder;
 
 /**
- * A step passes on the value that its event has brought. These are the values that no specification
- * of a step covers: the content of a change, an order, and the result of an agent.
+ * Checks that a step forwards the values of its event unchanged. It covers the values that no
+ * specification of a step covers: the content of a change, an order, and an agent's result.
  */
 final class PassedValues implements Check {
   private final Findings findings;
@@ -35,7 +35,7 @@ final class PassedValues implements Check {
     }
   }
 
-  /** The controller adds a parameter to the orders for remote nodes. */
+  /** An order without the parameter that the controller adds for remote nodes. */
   private static Value order(Value order) {
     Value operation = Orders.ofXml(order.at("operation"));
     return Value.of(
@@ -44,7 +44,7 @@ final class PassedValues implements Check {
         "parameters", operation.at("parameters").without(OperationOrder.LAST_REMOTE_CALL));
   }
 
-  /** A call may use the parameters with which its resource was started. */
+  /** Does not compare parameters: a call may use those with which its resource was started. */
   private void ran(Line line, Value call) {
     Value order = line.args().at("order");
     if (call.at("order", "key").equals(order.at("key")) && !call.at("again").isTrue()) {

@@ -1,12 +1,12 @@
 package io.systole.conformance.run;
 
 /**
- * A line of a file.
+ * A line of a trace file.
  *
- * @param line from 1
+ * @param line the line number, counted from 1
  */
 record Place(String file, long line) {
-  /** Names this line in a problem of another one. */
+  /** Names this line for a problem reported at {@code other}, with the file if it differs. */
   String from(Place other) {
     return "line " + line + (file.equals(other.file) ? "" : " of " + file);
   }

@@ -10,9 +10,9 @@ import java.util.Map;
  * Promise 1 across epochs and for promoted instances: a DC starts or promotes a resource only after
  * the previous holder has given it up or was fenced.
  *
- * <p>The executors show which agents have run. Their traces may end early, so they can't show that
- * no stop has followed. The trace of the DC can: it has each order of its epochs and each fencing,
- * in one sequence. So each controller's trace is replayed on a {@link KnownHolders}.
+ * <p>The executors' traces show which agents have run. But they may end early, so they can't prove
+ * that no stop followed. The DC's trace can, because it has all orders of its epochs and all
+ * fencings in one sequence. So each controller's trace is replayed on a {@link KnownHolders}.
  */
 final class Recoveries implements Check {
   private static final ImmutableSet<String> ACTIONS =
@@ -23,7 +23,7 @@ final class Recoveries implements Check {
   private final Findings findings;
   private final Holdings holdings = new Holdings();
 
-  /** The inputs of each controller that matter here, and the effects. */
+  /** For each controller, the events and effects that this check replays. */
   private final Map<Line.Life, List<Entry>> histories = new HashMap<>();
 
   private record Entry(Place place, String kind, Value content) {}

@@ -21,7 +21,7 @@ final class ReplicaAgreement implements Check {
 
   private final Findings findings;
 
-  /** The first digest that a replica had, by a description of the version. */
+  /** The first copy that any replica had of each CIB version, by a description of the version. */
   private final Map<String, Copy> copies = new HashMap<>();
 
   /** The oldest configuration of each term. */
@@ -52,7 +52,7 @@ final class ReplicaAgreement implements Check {
     if (version.isEmpty() || epoch.isEmpty()) {
       return; // the check of the step reports the shape
     }
-    // Without a quorum an epoch that nobody could store may be opened again in another view.
+    // Compare per view: without quorum, an unstored epoch may be reopened in another view.
     agree(
         "CIB " + version.get() + " in epoch " + epoch.get(),
         line.state().at("view", "id").toString(),
@@ -73,7 +73,7 @@ final class ReplicaAgreement implements Check {
     }
     lineage.at("displaced").mapValues().forEach(round -> round.epoch().ifPresent(conflicts::add));
     oldest.merge(term, copy, (known, now) -> isOlder(now, known) ? now : known);
-    // A change of the status is acknowledged at once, and promises nothing.
+    // Skip changes of the status, which are acknowledged at once and may be lost.
     if (line.args().at("message").type().equals("Persisted")) {
       for (Value effect : line.effects("TellChanged")) {
         Value version = effect.at("version");

@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The requests and answers between the roles of a node arrive as they were sent. */
+/** Checks that requests and answers between the roles of a node arrive unchanged. */
 final class RoleHandovers implements Check {
   private static final String CONTROLLER = "Controller";
   private static final Value NOTHING = Value.of();
 
   private final Ledger ledger;
 
-  /** The keys that each controller has passed to its executor. */
+  /** The keys of the orders that each controller has passed to its executor. */
   private final Set<List<Object>> orders = new HashSet<>();
 
   RoleHandovers(Findings findings) {
@@ -73,7 +73,7 @@ final class RoleHandovers implements Check {
       case "CibSynchronised" -> ledger.received(line, roundEnd(line, args), Weight.CHECKED);
       case "Executed" -> executed(line);
       case "FenceEnded" -> {
-        // A fencer's shell gives a reason when it refuses a request.
+        // A failure with a reason may be a refusal by the fencer's shell, which has no trace.
         boolean checked = args.at("succeeded").isTrue() || args.at("reason").is("");
         ledger.received(
             line,
@@ -90,7 +90,7 @@ final class RoleHandovers implements Check {
     }
   }
 
-  /** The executors of remote nodes write no trace, and a notification does not name its node. */
+  /** Records local results only. Remote executors have no trace; notifications name no node. */
   private void executed(Line line) {
     Value args = line.args();
     Optional<Element> resource = args.at("result").xml();
@@ -101,7 +101,7 @@ final class RoleHandovers implements Check {
               "resource", resource.get().id(),
               "rc", args.at("rc"),
               "rc-code", entry.get().attribute("rc-code", ""));
-      // Earlier results of an order of another process have gone to that process.
+      // If another process sent the order, the order's earlier results went to that process.
       boolean own = orders.contains(List.of(line.life(), args.at("key")));
       ledger.received(
           line, result(line, args.at("key"), result), own ? Weight.IN_ORDER : Weight.ENCLOSED);
@@ -127,7 +127,7 @@ final class RoleHandovers implements Check {
     if (line.action().equals("SynchroniseOrdered")) {
       ledger.received(line, round(line, args), Weight.CHECKED);
     } else if (change.at("epoch").isThere()) {
-      // Only a DC names an epoch. The CIB manager may add its signature as the last edit.
+      // Only a DC's change has an epoch. The last edit may be the CIB manager's signature.
       List<Value> edits = change.at("edits").items();
       edits.stream()
           .limit(Math.max(1, edits.size() - 1))
@@ -139,7 +139,7 @@ final class RoleHandovers implements Check {
     Value order = line.args().at("order");
     if (line.action().equals("Ordered")) {
       Fact fact = order(line, line.args().at("epoch"), order, Orders.ofRecord(order));
-      // Any client of the socket can send an order. One that is refused has no effect.
+      // Any client of the socket can send an order. A refused order has no effect.
       Weight weight = line.isTaken() ? Weight.IN_ORDER : Weight.UNCHECKED;
       ledger.received(line, fact, weight);
     }
@@ -160,7 +160,7 @@ final class RoleHandovers implements Check {
     }
     for (Value effect : line.effects("ReplyToClient")) {
       Value record = effect.at("record");
-      // A peer answers the request of a node for its own fencing.
+      // Only the DC's own fencer counts: a peer answers a node's request to fence itself.
       if (record.at("client").is("controller")
           && record.at("asOf", "coordinator").is(line.node())) {
         ledger.sent(line, fenced(line, "answer", record));
@@ -168,7 +168,7 @@ final class RoleHandovers implements Check {
     }
     line.effects("NotifySubscribers")
         .forEach(effect -> ledger.sent(line, fenced(line, "report", effect.at("record"))));
-    // A fencer also reports its own fencing if it finds that in the history of a peer.
+    // A fencer also reports the fencing of its own node when a peer's history contains it.
     line.args().at("message", "records").items().stream()
         .filter(record -> record.at("aim", "target").is(line.node()))
         .filter(record -> record.at("conclusion", "status").is("SUCCEEDED"))
@@ -189,7 +189,7 @@ final class RoleHandovers implements Check {
     }
   }
 
-  /** The attributes that are private or dampened. */
+  /** The keys of the private or dampened attributes, whose changes may be withheld. */
   private static Set<Value> heldBack(Line line) {
     Set<Value> keys = new HashSet<>();
     for (Value pair : line.state().at("table", "values").items()) {
@@ -218,7 +218,7 @@ final class RoleHandovers implements Check {
     return new Subject(line.node(), CONTROLLER, "edit", digest).is(NOTHING);
   }
 
-  /** The fencer may decline a request, so another request of the epoch is no contradiction. */
+  /** The subject includes target and action: the fencer may decline some requests of an epoch. */
   private static Fact request(Value epoch, Value fence) {
     return new Subject(
             epoch.at("coordinator").text(),
@@ -228,7 +228,7 @@ final class RoleHandovers implements Check {
         .is(fence.only("timeout"));
   }
 
-  /** A version may come again with another content, but a digest belongs to one CIB. */
+  /** The subject is the digest, because a version may recur with different content. */
   private static Fact cib(Line line, Value cib) {
     String digest = Iterables.get(Splitter.on(' ').split(cib.text()), 1, "");
     return new Subject(line.node(), "Cib", "CIB", digest).is(cib);
@@ -258,7 +258,7 @@ final class RoleHandovers implements Check {
         .is(end.only("target", "action", "succeeded"));
   }
 
-  /** An aim in the words of a controller, with one more field. */
+  /** Converts a fencing's target and action to the controller's format, and adds one field. */
   private static Value aim(Value aim, String name, Object value) {
     return Value.of(
         "target",
@@ -269,7 +269,7 @@ final class RoleHandovers implements Check {
         value);
   }
 
-  /** The map of all attributes hides secrets, and a single change does not. */
+  /** Ignores secret values: the map of all attributes hides them, but a single change does not. */
   private static Fact attribute(Line line, Value key, Value text) {
     boolean secret = SecretNames.isSecret(key.at("name").text());
     return new Subject(line.node(), "Attributes", "attribute", key.only("node", "name").toString())

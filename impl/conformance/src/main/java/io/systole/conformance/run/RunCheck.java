@@ -9,15 +9,15 @@ import io.systole.kernel.trace.TraceProblem;
 import java.util.List;
 import java.util.Map;
 
-/** Checks the traces of one run together. Each line is read once. */
+/** Checks the traces of one cluster run against each other. Each line is read once. */
 public final class RunCheck {
   private RunCheck() {}
 
   /**
    * Finds the contradictions between the steps of a run.
    *
-   * @param traces the lines of each file by its name. {@link TraceReader} has passed them
-   * @return the problems by the name of their file, in the order of the lines
+   * @param traces the lines by file name, already accepted by {@link TraceReader}
+   * @return the problems by file name, in the order of the lines
    */
   public static ImmutableListMultimap<String, TraceProblem> of(
       Map<String, ? extends List<String>> traces) throws JsonException {
@@ -48,7 +48,7 @@ public final class RunCheck {
     return findings.byFile();
   }
 
-  /** The examples of the suite end with single steps from many runs. */
+  /** Drops the single steps from other runs with which the suite's example traces end. */
   private static List<String> ofRun(List<String> lines) throws JsonException {
     if (lines.isEmpty()) {
       return lines;
@@ -58,7 +58,7 @@ public final class RunCheck {
     return first == null ? lines : lines.subList(0, Math.clamp(first, 0, lines.size()));
   }
 
-  /** Whether a trace is the file of one role, so that the other such files belong to its run. */
+  /** Whether the trace covers only one role, and so forms a run with the other roles' traces. */
   public static boolean isOfOneRole(String header) throws JsonException {
     Value fields = new Value(Json.parse(header));
     return fields.at("constants", TraceHeader.PART).is("process")

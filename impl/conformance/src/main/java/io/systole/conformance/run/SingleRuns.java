@@ -12,9 +12,9 @@ import java.util.Map;
 /**
  * Promise 1: a resource that may run once never runs on two nodes.
  *
- * <p>A trace has no times, but the transitions of one epoch follow each other. A node that takes an
- * order has held its resources during all earlier transitions of that epoch. This needs the traces
- * of the executors only. {@link Recoveries} checks the promise between epochs.
+ * <p>A trace has no timestamps, but the transitions of one epoch are sequential. A node that
+ * accepts an order has held its resources during all earlier transitions of that epoch. This check
+ * needs only the executors' traces. {@link Recoveries} checks the promise between epochs.
  */
 final class SingleRuns implements Check {
   private static final int PROMISE = 1;
@@ -26,7 +26,7 @@ final class SingleRuns implements Check {
   private final Map<Line.Life, Map<String, Holding>> held = new HashMap<>();
   private final Map<Value, Value> epochsOfStarts = new HashMap<>();
 
-  /** By epoch and resource. */
+  /** All holdings, by epoch and resource. */
   private final Map<List<Object>, List<Holding>> holdings = new HashMap<>();
 
   /** A node holds a resource in the transitions {@code first} to {@code last} of an epoch. */

@@ -19,12 +19,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A value of a trace. A part that is missing or of another kind reads as empty. */
+/** A JSON value of a trace. A part that is missing or has another type reads as empty. */
 record Value(Json json) {
   private static final int SHOWN_CHARACTERS = 60;
   private static final int CONTEXT_CHARACTERS = 30;
 
-  /** An object of names and values, each a {@link Value}, a truth value, a number or a text. */
+  /** Builds an object from pairs of a name and a {@link Value}, boolean, number or text. */
   static Value of(Object... namesAndValues) {
     ImmutableMap.Builder<String, Json> members = ImmutableMap.builder();
     for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -48,7 +48,7 @@ record Value(Json json) {
     return new Value(part);
   }
 
-  /** The object with these members only, in this order. */
+  /** A copy of this object with only the named members, in the given order. */
   Value only(String... names) {
     return new Value(new Json.Members(Maps.toMap(List.of(names), name -> at(name).json())));
   }
@@ -68,7 +68,7 @@ record Value(Json json) {
         : List.of();
   }
 
-  /** The values of a map, which is an object or an array of pairs. */
+  /** The values of a map, which a trace writes as an object or as an array of pairs. */
   List<Value> mapValues() {
     return Stream.concat(
             members().values().stream().map(Value::new),
@@ -118,8 +118,8 @@ record Value(Json json) {
   }
 
   /**
-   * The first part in which this differs from the value that was sent. A field of a message that
-   * only one side has does not count, since the two may run different versions.
+   * Describes the first difference from the value that was sent. A message field that only one side
+   * has is ignored, since sender and receiver may run different versions.
    */
   Optional<String> differenceFrom(Value sent) {
     return json.equals(sent.json) ? Optional.empty() : difference("", sent, this);

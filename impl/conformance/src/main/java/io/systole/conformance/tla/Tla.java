@@ -10,9 +10,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of TLA+ in a normal form: equal values are equal objects and have equal texts, which are
- * TLA+ expressions. A record is a function on strings and a tuple one on {@code 1..n}, as in TLA+
- * itself.
+ * A TLA+ value in normal form: equal values are equal objects and have equal texts, which are TLA+
+ * expressions. As in TLA+, a record is a function on strings, a tuple a function on {@code 1..n}.
  */
 public sealed interface Tla extends Comparable<Tla> {
 
@@ -37,7 +36,7 @@ public sealed interface Tla extends Comparable<Tla> {
     }
   }
 
-  /** A set. Its text is made once, since states are compared by their texts. */
+  /** A set. Its text is computed once, since states are compared by their texts. */
   final class Elements implements Tla {
 
     private final ImmutableSortedSet<Tla> elements;
@@ -83,7 +82,7 @@ public sealed interface Tla extends Comparable<Tla> {
       return pairs;
     }
 
-    /** The value at a key of a record. */
+    /** The value of a record's field. */
     public Tla get(String name) {
       Tla value = pairs.get(new Text(name));
       if (value == null) {
@@ -92,7 +91,7 @@ public sealed interface Tla extends Comparable<Tla> {
       return value;
     }
 
-    /** The record with another value of a field. */
+    /** A copy of this record with the field set to the value. */
     public Function with(String name, Tla value) {
       TreeMap<Tla, Tla> changed = new TreeMap<>(pairs);
       changed.put(new Text(name), value);
@@ -185,15 +184,14 @@ public sealed interface Tla extends Comparable<Tla> {
     return new Function(pairs.buildOrThrow());
   }
 
-  /** A function with the given pairs. */
   static Tla function(Map<? extends Tla, ? extends Tla> pairs) {
     return new Function(ImmutableSortedMap.copyOf(pairs));
   }
 
   /**
-   * A record.
+   * Creates a record.
    *
-   * @param namesAndValues a name (a String), its value (a Tla), and so on
+   * @param namesAndValues alternating field names (String) and values (Tla)
    */
   static Tla record(Object... namesAndValues) {
     TreeMap<Tla, Tla> pairs = new TreeMap<>();
@@ -204,9 +202,9 @@ public sealed interface Tla extends Comparable<Tla> {
   }
 
   /**
-   * Reads the text of a value.
+   * Parses the text of a value.
    *
-   * @throws IllegalArgumentException if it is not that, with the place
+   * @throws IllegalArgumentException if the text is invalid; the message has the column
    */
   static Tla parse(String text) {
     return new TlaParser(text).document();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Reads the texts of {@link Tla}. */
+/** Parses the text form of a {@link Tla} value. */
 final class TlaParser {
 
   private final String text;

@@ -1,4 +1,4 @@
-/** Values of TLA+, in which the specifications and the code are compared. */
+/** TLA+ values, the common form in which the specifications and the code are compared. */
 @NullMarked
 package io.systole.conformance.tla;
 
