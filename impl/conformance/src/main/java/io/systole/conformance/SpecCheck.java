@@ -4,13 +4,13 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.conformance.binding.Binding;
+import io.systole.conformance.binding.DigestCibBinding;
 import io.systole.conformance.binding.ElectionBinding;
 import io.systole.conformance.binding.FencingBinding;
 import io.systole.conformance.binding.FencingValues;
 import io.systole.conformance.binding.JoinBinding;
 import io.systole.conformance.binding.LedgerBinding;
-import io.systole.conformance.binding.Names;
-import io.systole.conformance.binding.OpaqueChanges;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.binding.RecordValues;
 import io.systole.conformance.binding.TransitionBinding;
 import io.systole.conformance.tla.Tla;
@@ -161,7 +161,7 @@ public final class SpecCheck {
     Optional<TraceValidator.Form<?, ?, ?>> form = form(protocol, step);
     if (form.isEmpty()
         || (protocol == Protocol.FENCING && UnspecifiedFencing.has(step))
-        || (protocol == Protocol.CIB && UnspecifiedRounds.has(step))) {
+        || (protocol == Protocol.CIB && UnspecifiedCibSteps.has(step))) {
       unspecified++;
       return List.of();
     }
@@ -169,13 +169,13 @@ public final class SpecCheck {
     return new TraceValidator<>(specifications.evaluator(), form.get()).differences(step);
   }
 
-  private Names names() {
-    return Names.recognisable(ImmutableSortedSet.copyOf(values.nodes()));
+  private NodeNumbering names() {
+    return NodeNumbering.recognisable(ImmutableSortedSet.copyOf(values.nodes()));
   }
 
   /** Each step is checked alone, so nodes and devices may be renumbered between steps. */
   private Optional<TraceValidator.Form<?, ?, ?>> form(Protocol protocol, Trace.TracedStep step) {
-    Names names = names();
+    NodeNumbering names = names();
     Optional<? extends Binding<?, ?, ?>> binding =
         switch (protocol) {
           case ELECTION ->
@@ -184,7 +184,7 @@ public final class SpecCheck {
           case TRANSITION -> Optional.of(new TransitionBinding());
           case CIB ->
               Optional.of(
-                  new OpaqueChanges(names, ValueReader::configuration, values::configuration));
+                  new DigestCibBinding(names, ValueReader::configuration, values::configuration));
           case FENCING ->
               Optional.of(
                   new FencingBinding(
@@ -197,7 +197,7 @@ public final class SpecCheck {
 
   @SuppressWarnings("unchecked") // the form checks each value against the protocol's classes
   private static <S, E, F> TraceValidator.Form<S, E, F> form(
-      Protocol protocol, Names names, Binding<S, E, F> binding) {
+      Protocol protocol, NodeNumbering names, Binding<S, E, F> binding) {
     return new TraceValidator.Form<>(
         protocol.machine() + "Step",
         (Class<S>) protocol.states(),

@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import io.systole.conformance.binding.Binding;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
@@ -57,7 +57,7 @@ public final class TraceValidator<S, E, F> {
       Class<S> states,
       Class<E> events,
       Class<F> effects,
-      Names names,
+      NodeNumbering names,
       Binding<S, E, F> binding) {}
 
   /** A call of a specification's operator with a node, a state and an event. */

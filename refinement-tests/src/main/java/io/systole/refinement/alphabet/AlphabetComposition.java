@@ -2,7 +2,7 @@ package io.systole.refinement.alphabet;
 
 import static java.util.Objects.requireNonNull;
 
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.binding.RecordValues;
 import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
@@ -29,7 +29,7 @@ import java.util.TreeSet;
 public final class AlphabetComposition implements Composition<AlphabetComposition.World> {
 
   /** The nodes of all alphabets. The machine is that of the first. */
-  public static final Names NAMES = Names.count(5);
+  public static final NodeNumbering NAMES = NodeNumbering.count(5);
 
   private static final RecordValues VALUES = new RecordValues(NAMES);
   private static final Tla NOTHING = Tla.tuple();

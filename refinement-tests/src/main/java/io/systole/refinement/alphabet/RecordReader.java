@@ -10,7 +10,7 @@ import io.systole.cib.graph.GraphReader;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.binding.RecordValues;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.AgentName;
@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Makes a machine's records from a specification's values: the reverse of {@link RecordValues}. */
-public record RecordReader(Names names) {
+public record RecordReader(NodeNumbering names) {
 
   private static final TransitionKey KEY = key(1);
 

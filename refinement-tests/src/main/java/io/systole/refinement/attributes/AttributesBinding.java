@@ -1,6 +1,6 @@
 package io.systole.refinement.attributes;
 
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -22,7 +22,7 @@ import java.util.function.Function;
 /**
  * States and messages of an attribute manager, as {@code spec/attributes/AttributesNode} has them.
  */
-record AttributesBinding(Names names) {
+record AttributesBinding(NodeNumbering names) {
 
   Tla state(AttributesState state) {
     AttributesState.Gathering gathering = state.gathering();

@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
@@ -42,14 +42,14 @@ public final class AttributesComposition implements Composition<AttributesWorld>
 
   private final AttributesMachine machine = new AttributesMachine();
   private final Bounds bounds;
-  private final Names names;
+  private final NodeNumbering names;
   private final AttributesBinding binding;
   private final Map<AttributesState, Tla> seen = new HashMap<>();
   private final Function<Bus<AttributesMessage>, Tla> buses;
 
   public AttributesComposition(Bounds bounds) {
     this.bounds = bounds;
-    this.names = Names.count(bounds.size("Node"));
+    this.names = NodeNumbering.count(bounds.size("Node"));
     this.binding = new AttributesBinding(names);
     this.buses = Bus.values(names, binding::message);
   }

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -119,7 +119,7 @@ public record Bus<M>(
   }
 
   /** Gives the specification's value of a bus. Each different part is made once. */
-  public static <M> Function<Bus<M>, Tla> values(Names names, Function<M, Tla> message) {
+  public static <M> Function<Bus<M>, Tla> values(NodeNumbering names, Function<M, Tla> message) {
     Function<Item<M>, Tla> items = Memo.of(item -> tla(item, names, message));
     Function<Map<NodeName, Optional<View>>, Tla> places = Memo.of(at -> places(at, names));
     return Memo.of(bus -> {
@@ -131,14 +131,14 @@ public record Bus<M>(
     });
   }
 
-  private static Tla places(Map<NodeName, Optional<View>> at, Names names) {
+  private static Tla places(Map<NodeName, Optional<View>> at, NodeNumbering names) {
     TreeMap<Tla, Tla> places = new TreeMap<>();
     at.forEach((node, view) ->
         places.put(names.node(node), view.map(v -> names.view(v.id())).orElse(Tla.tuple())));
     return Tla.function(places);
   }
 
-  private static <M> Tla tla(Item<M> item, Names names, Function<M, Tla> message) {
+  private static <M> Tla tla(Item<M> item, NodeNumbering names, Function<M, Tla> message) {
     return switch (item) {
       case ViewItem<M>(View view) -> names.heard(view);
       case SaidItem<M>(NodeName from, M said) ->

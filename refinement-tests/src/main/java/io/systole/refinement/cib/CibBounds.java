@@ -1,14 +1,14 @@
 package io.systole.refinement.cib;
 
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.kernel.NodeName;
 import io.systole.refinement.graph.Bounds;
 import java.util.Comparator;
 
 /** The constants of {@code spec/cib/Cib.tla}. */
 public record CibBounds(
-    Names names,
+    NodeNumbering names,
     int quorum,
     boolean twoNode,
     ImmutableSortedSet<String> kinds,
@@ -18,7 +18,7 @@ public record CibBounds(
 
   /** The bounds that a configuration gives. */
   public static CibBounds of(Bounds bounds) {
-    Names names = Names.count(bounds.size("Node"));
+    NodeNumbering names = NodeNumbering.count(bounds.size("Node"));
     return new CibBounds(
         names,
         bounds.number("Quorum"),
@@ -39,7 +39,8 @@ public record CibBounds(
             bounds.text("Strays").equals("TRUE")));
   }
 
-  private static ImmutableSortedSet<NodeName> nodes(Names names, ImmutableSortedSet<String> which) {
+  private static ImmutableSortedSet<NodeName> nodes(
+      NodeNumbering names, ImmutableSortedSet<String> which) {
     return which.stream()
         .map(number -> names.nodes().get(Integer.parseInt(number) - 1))
         .collect(ImmutableSortedSet.toImmutableSortedSet(Comparator.naturalOrder()));

@@ -4,9 +4,9 @@ import io.systole.cib.Cib;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.EditResult;
 import io.systole.conformance.binding.Binding;
-import io.systole.conformance.binding.Names;
-import io.systole.conformance.binding.OpaqueChanges;
-import io.systole.conformance.binding.OpaqueChanges.Outcome;
+import io.systole.conformance.binding.DigestCibBinding;
+import io.systole.conformance.binding.DigestCibBinding.Outcome;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.protocol.cib.CibEffect;
 import io.systole.protocol.cib.CibEvent;
 import io.systole.protocol.cib.CibState;
@@ -23,9 +23,9 @@ public final class RunningReplicas {
 
   private RunningReplicas() {}
 
-  public static Binding<CibState, CibEvent, CibEffect> binding(Names names) {
+  public static Binding<CibState, CibEvent, CibEffect> binding(NodeNumbering names) {
     RunningReplicas replicas = new RunningReplicas();
-    return new OpaqueChanges(
+    return new DigestCibBinding(
         names,
         replicas::configuration,
         replicas::configuration,

@@ -5,7 +5,7 @@ import static io.systole.refinement.graph.Composition.arguments;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import io.systole.conformance.binding.ElectionBinding;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.Machine;
@@ -38,7 +38,7 @@ public final class ElectionComposition implements Composition<ElectionWorld> {
   private final ElectionBounds bounds;
   private final Function<ElectionConstants, Machine<ElectionState, ElectionEvent, ElectionEffect>>
       machines;
-  private final Names names;
+  private final NodeNumbering names;
   private final ElectionBinding binding;
   private final Map<ElectionState, Tla> seen = new HashMap<>();
   private final Function<Bus<Vote>, Tla> buses;
@@ -53,7 +53,7 @@ public final class ElectionComposition implements Composition<ElectionWorld> {
       Function<ElectionConstants, Machine<ElectionState, ElectionEvent, ElectionEffect>> machines) {
     this.machines = machines;
     this.bounds = bounds;
-    this.names = Names.count(bounds.nodes());
+    this.names = NodeNumbering.count(bounds.nodes());
     this.binding = new ElectionBinding(names);
     this.buses = Bus.values(names, binding::vote);
   }
@@ -95,7 +95,7 @@ public final class ElectionComposition implements Composition<ElectionWorld> {
       this.node = world.node(self);
       this.moves = moves;
       this.machine =
-          machines.apply(new ElectionConstants(self, Names.count(bounds.expected()).all()));
+          machines.apply(new ElectionConstants(self, NodeNumbering.count(bounds.expected()).all()));
     }
 
     void all() {

@@ -3,7 +3,7 @@ package io.systole.refinement.election;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.election.ElectionEffect;
@@ -38,7 +38,7 @@ record ElectionWorld(
     }
   }
 
-  static ElectionWorld initial(Names names) {
+  static ElectionWorld initial(NodeNumbering names) {
     return new ElectionWorld(
         ImmutableSortedMap.copyOf(Maps.asMap(names.all(), Node::started)),
         ImmutableSortedSet.of(),

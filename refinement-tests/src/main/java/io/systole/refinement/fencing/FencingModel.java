@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.AgentOutcome;
 import io.systole.protocol.fencing.Aim;
@@ -21,7 +21,7 @@ import io.systole.protocol.fencing.FencingConfiguration;
  * @param newEpochs the numbers of epochs that become known from outside
  */
 public record FencingModel(
-    Names names,
+    NodeNumbering names,
     ImmutableSortedMap<NodeName, FencingConfiguration> configurations,
     ImmutableSortedMap<NodeName, ImmutableList<ImmutableSet<String>>> supplies,
     ImmutableList<Wish> wishes,

@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import io.systole.conformance.binding.JoinBinding;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
@@ -30,7 +30,7 @@ import java.util.function.Function;
 public final class JoinComposition implements Composition<JoinWorld> {
 
   private final JoinBounds bounds;
-  private final Names names;
+  private final NodeNumbering names;
   private final JoinBinding binding;
   private final Map<JoinState, Tla> seen = new HashMap<>();
   private final Function<Bus<JoinWorld.Said>, Tla> buses;
@@ -46,7 +46,7 @@ public final class JoinComposition implements Composition<JoinWorld> {
       JoinBounds bounds,
       Function<JoinConstants, Machine<JoinState, JoinEvent, JoinEffect>> machine) {
     this.bounds = bounds;
-    this.names = Names.count(bounds.nodes());
+    this.names = NodeNumbering.count(bounds.nodes());
     this.binding = new JoinBinding(names);
     this.buses = Bus.values(names, this::said);
     this.nodes = new JoinMoves.Nodes(machine, bounds, names);

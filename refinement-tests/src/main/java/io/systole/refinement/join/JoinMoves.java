@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.Machine;
@@ -40,7 +40,7 @@ final class JoinMoves {
   private static final int OLD_VERSION = 1;
 
   private final JoinBounds bounds;
-  private final Names names;
+  private final NodeNumbering names;
   private final JoinWorld world;
   private final NodeName self;
   private final JoinWorld.Node node;
@@ -51,7 +51,7 @@ final class JoinMoves {
   record Nodes(
       Function<JoinConstants, Machine<JoinState, JoinEvent, JoinEffect>> machine,
       JoinBounds bounds,
-      Names names) {}
+      NodeNumbering names) {}
 
   JoinMoves(Nodes nodes, JoinWorld world, NodeName self, Moves<JoinWorld> moves) {
     this.bounds = nodes.bounds();
@@ -335,7 +335,7 @@ final class JoinMoves {
             writing));
   }
 
-  static Tla order(Names names, JoinEffect.Synchronise order) {
+  static Tla order(NodeNumbering names, JoinEffect.Synchronise order) {
     return Tla.record(
         "epoch", names.epoch(order.epoch()),
         "source", names.node(order.source()),

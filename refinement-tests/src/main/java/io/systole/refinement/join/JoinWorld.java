@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import io.systole.cib.CibVersion;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
@@ -113,7 +113,7 @@ record JoinWorld(
     }
   }
 
-  static JoinWorld initial(Names names) {
+  static JoinWorld initial(NodeNumbering names) {
     return new JoinWorld(
         ImmutableSortedMap.copyOf(Maps.asMap(names.all(), JoinWorld::started)),
         ImmutableSortedSet.of(),

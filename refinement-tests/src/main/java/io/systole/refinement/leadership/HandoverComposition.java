@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.Keepers;
@@ -25,14 +25,14 @@ import java.util.function.Function;
 /** {@code spec/leadership/Handover.tla}, made of the code that counts and moves votes. */
 public final class HandoverComposition implements Composition<HandoverWorld> {
 
-  private final Names names;
+  private final NodeNumbering names;
   private final ImmutableSortedSet<NodeName> all;
   private final VoteRules rules;
   private final Bounds bounds;
 
   public HandoverComposition(Bounds bounds) {
     this.bounds = bounds;
-    this.names = Names.count(bounds.size("Node"));
+    this.names = NodeNumbering.count(bounds.size("Node"));
     this.all = names.all();
     this.rules = new VoteRules(all);
   }

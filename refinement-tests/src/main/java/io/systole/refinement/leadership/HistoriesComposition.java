@@ -18,7 +18,7 @@ import io.systole.cib.lineage.Basis;
 import io.systole.cib.lineage.LinePosition;
 import io.systole.cib.lineage.Lineage;
 import io.systole.cib.lineage.Survivors;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 /** {@code spec/leadership/Histories.tla}, made of the code that compares and joins copies. */
 public final class HistoriesComposition implements Composition<HistoriesComposition.World> {
 
-  private final Names names;
+  private final NodeNumbering names;
   private final Bounds bounds;
 
   /** A CIB for each set of changes. */
@@ -62,7 +62,7 @@ public final class HistoriesComposition implements Composition<HistoriesComposit
 
   public HistoriesComposition(Bounds bounds) {
     this.bounds = bounds;
-    this.names = Names.count(bounds.size("Node"));
+    this.names = NodeNumbering.count(bounds.size("Node"));
     for (Set<Integer> changes :
         Sets.powerSet(
             IntStream.rangeClosed(1, bounds.number("MaxChanges"))

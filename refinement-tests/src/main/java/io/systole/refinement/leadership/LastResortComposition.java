@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import io.systole.cib.options.OptionValues;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
@@ -25,7 +25,7 @@ public final class LastResortComposition implements Composition<LastResortCompos
   private static final ImmutableList<String> SETTINGS =
       ImmutableList.of("maintenance-mode", "no-fencing", "no-quorum", "priority-fencing-delay");
 
-  private final Names names;
+  private final NodeNumbering names;
 
   /** The variables of the specification. */
   public record World(
@@ -35,7 +35,7 @@ public final class LastResortComposition implements Composition<LastResortCompos
       boolean logged) {}
 
   public LastResortComposition(Bounds bounds) {
-    this.names = Names.count(bounds.size("Node"));
+    this.names = NodeNumbering.count(bounds.size("Node"));
   }
 
   @Override

@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -26,7 +26,7 @@ import java.util.function.Function;
 /** Two controllers' memories over two replicas: {@code spec/leadership}, made of the code. */
 public final class LeadershipComposition implements Composition<LeadershipWorld> {
 
-  private static final Names NAMES = Names.count(2);
+  private static final NodeNumbering NAMES = NodeNumbering.count(2);
 
   private final LeadershipBounds bounds;
 

@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.lineage.Survivors;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import java.util.Collections;
@@ -27,11 +27,11 @@ final class OpenTerms {
         .collect(toImmutableSet());
   }
 
-  static Tla value(Set<ImmutableSortedSet<NodeName>> open, Names names) {
+  static Tla value(Set<ImmutableSortedSet<NodeName>> open, NodeNumbering names) {
     return Tla.set(open.stream().map(names::nodes).toList());
   }
 
-  static Tla survivors(Optional<Survivors> survivors, Names names) {
+  static Tla survivors(Optional<Survivors> survivors, NodeNumbering names) {
     return survivors
         .map(part ->
             Tla.record("nodes", names.nodes(part.nodes()), "basis", Tla.of(part.basis().name())))

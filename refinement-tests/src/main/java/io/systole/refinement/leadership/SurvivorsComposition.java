@@ -13,7 +13,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.cib.lineage.Basis;
 import io.systole.cib.lineage.Survivors;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
@@ -35,7 +35,7 @@ public final class SurvivorsComposition implements Composition<SurvivorsComposit
 
   private static final Memory STARTED = new Memory(PartMemory.NONE, ImmutableSortedSet.of());
 
-  private final Names names;
+  private final NodeNumbering names;
   private final Bounds bounds;
   private final ImmutableList<ImmutableSortedSet<NodeName>> views;
 
@@ -70,7 +70,7 @@ public final class SurvivorsComposition implements Composition<SurvivorsComposit
 
   public SurvivorsComposition(Bounds bounds) {
     this.bounds = bounds;
-    this.names = Names.count(bounds.size("Node"));
+    this.names = NodeNumbering.count(bounds.size("Node"));
     this.views =
         bounds.set("Parts").stream()
             .map(digits ->

@@ -12,7 +12,7 @@ import io.systole.cluster.group.NodeMessage;
 import io.systole.cluster.group.NodeView;
 import io.systole.cluster.group.QuorumClaim;
 import io.systole.conformance.binding.Binding;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -26,7 +26,7 @@ import java.util.TreeMap;
  *
  * @param groups the groups' names in their order; the specification has their numbers
  */
-public record MessagingBinding(Names names, Names groups)
+public record MessagingBinding(NodeNumbering names, NodeNumbering groups)
     implements Binding<GroupsState, GroupsEvent, GroupsEffect> {
 
   private static final String NUMBER = "number";

@@ -11,7 +11,7 @@ import io.systole.cluster.group.GroupMessage;
 import io.systole.cluster.group.GroupsEffect;
 import io.systole.cluster.group.GroupsState;
 import io.systole.cluster.group.NodeMessage;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.refinement.bus.Bus;
@@ -26,16 +26,16 @@ import java.util.function.Function;
 public final class MessagingComposition implements Composition<MessagingWorld> {
 
   private final MessagingBounds bounds;
-  private final Names names;
-  private final Names groups;
+  private final NodeNumbering names;
+  private final NodeNumbering groups;
   private final MessagingBinding binding;
   private final Map<GroupsState, Tla> seen = new HashMap<>();
   private final Function<Bus<NodeMessage>, Tla> buses;
 
   public MessagingComposition(MessagingBounds bounds) {
     this.bounds = bounds;
-    this.names = Names.count(bounds.nodes());
-    this.groups = Names.count(bounds.groups());
+    this.names = NodeNumbering.count(bounds.nodes());
+    this.groups = NodeNumbering.count(bounds.groups());
     this.binding = new MessagingBinding(names, groups);
     this.buses = Bus.values(names, binding::message);
   }
@@ -59,11 +59,11 @@ public final class MessagingComposition implements Composition<MessagingWorld> {
     return bounds;
   }
 
-  Names nodes() {
+  NodeNumbering nodes() {
     return names;
   }
 
-  Names groups() {
+  NodeNumbering groups() {
     return groups;
   }
 

@@ -8,7 +8,7 @@ import com.google.common.collect.Maps;
 import io.systole.cluster.group.GroupsEffect;
 import io.systole.cluster.group.GroupsState;
 import io.systole.cluster.group.NodeMessage;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.refinement.bus.Bus;
@@ -48,7 +48,7 @@ record MessagingWorld(
       ImmutableList<NodeMessage> sending,
       ImmutableSortedMap<String, Member> processes) {
 
-    static Node started(GroupsState state, Names groups) {
+    static Node started(GroupsState state, NodeNumbering groups) {
       return new Node(
           state,
           ImmutableList.of(),

@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.LedgerEntry;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.kernel.NodeName;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +25,9 @@ public record SpecCib(
     List<Duty> duties,
     boolean granted) {
 
-  static final Names NAMES =
-      new Names(Stream.of("n1", "n2", "n3", "r").map(NodeName::new).collect(toImmutableList()));
+  static final NodeNumbering NAMES =
+      new NodeNumbering(
+          Stream.of("n1", "n2", "n3", "r").map(NodeName::new).collect(toImmutableList()));
   static final NodeName SELF = NAMES.nodes().getFirst();
   static final NodeName REMOTE = NAMES.nodes().getLast();
 

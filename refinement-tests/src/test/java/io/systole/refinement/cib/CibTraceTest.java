@@ -3,7 +3,7 @@ package io.systole.refinement.cib;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.conformance.TraceValidator;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.protocol.cib.CibEffect;
 import io.systole.protocol.cib.CibEvent;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class CibTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(0, 1, 8, 51, 58, 59);
-  private static final Names NAMES = Names.count(3);
+  private static final NodeNumbering NAMES = NodeNumbering.count(3);
 
   @Test
   void walksAreAsSpecified() throws TlcException, IOException {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
@@ -107,7 +107,7 @@ class ClusterRefinementTest {
         "type", Tla.of(happening.kind().name()),
         "who", Tla.of(happening.who().replace(' ', '_')),
         "what", Tla.of(happening.what()),
-        "epoch", happening.epoch().map(Names.count(3)::epoch).orElse(Tla.tuple()),
+        "epoch", happening.epoch().map(NodeNumbering.count(3)::epoch).orElse(Tla.tuple()),
         "changes", Tla.set(texts(happening.changes())));
   }
 

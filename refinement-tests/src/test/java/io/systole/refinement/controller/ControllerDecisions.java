@@ -8,7 +8,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.lineage.StoredCib;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -34,10 +34,10 @@ import java.util.stream.Stream;
 /** Collects the steps of controllers that {@code ControllerNode.tla} is about, in its values. */
 final class ControllerDecisions implements Trace {
 
-  private static final Names NAMES =
-      Names.of(
+  private static final NodeNumbering NAMES =
+      NodeNumbering.of(
           ImmutableSortedSet.<NodeName>naturalOrder()
-              .addAll(Names.count(3).nodes())
+              .addAll(NodeNumbering.count(3).nodes())
               .add(StoredCib.BEFORE_ALL.coordinator())
               .build());
 

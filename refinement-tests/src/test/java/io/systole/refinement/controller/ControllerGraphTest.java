@@ -2,7 +2,7 @@ package io.systole.refinement.controller;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.leadership.Leadership;
 import io.systole.protocol.leadership.LeadershipEffect;
@@ -119,7 +119,7 @@ class ControllerGraphTest implements GraphTests {
     NodeList listed =
         new NodeList(
             ImmutableSortedMap.copyOf(
-                Maps.toMap(Names.count(bounds.number("Size")).all(), _ -> "id")),
+                Maps.toMap(NodeNumbering.count(bounds.number("Size")).all(), _ -> "id")),
             bounds.text("Minority").equals("TRUE"),
             Duration.ofSeconds(1));
     Optional<Votes> stored =

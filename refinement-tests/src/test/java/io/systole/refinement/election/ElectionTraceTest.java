@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.conformance.TraceValidator;
 import io.systole.conformance.binding.ElectionBinding;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
 import io.systole.kernel.Cause;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 public class ElectionTraceTest {
 
-  private static final Names NAMES = Names.count(3);
+  private static final NodeNumbering NAMES = NodeNumbering.count(3);
   private static final int MOVES = 600;
 
   private final List<Trace.TracedStep> trace = new ArrayList<>();

@@ -13,7 +13,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.conformance.binding.FencingBinding;
 import io.systole.conformance.binding.FencingValues;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.ActionTerms;
 import io.systole.protocol.fencing.Aim;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /** The models of {@code spec/fencing/MCFencing.tla}, and a larger one. */
 public final class FencingModels {
 
-  private static final Names NAMES = Names.count(4);
+  private static final NodeNumbering NAMES = NodeNumbering.count(4);
   public static final FencingBinding BINDING =
       new FencingBinding(new FencingValues(NAMES, ImmutableList.of("1", "2", "3", "4", "5")));
   private static final FenceDevice PLAIN = device(attempts(1, OFF, ON, REBOOT), 3);

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.conformance.TraceValidator;
 import io.systole.conformance.binding.JoinBinding;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.protocol.join.Join;
 import io.systole.protocol.join.JoinEffect;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class JoinTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(0, 2, 3, 4, 7, 9, 12, 25, 53, 56, 78, 79);
-  private static final Names NAMES = Names.count(3);
+  private static final NodeNumbering NAMES = NodeNumbering.count(3);
   private static final JoinBounds BOUNDS =
       new JoinBounds(
           3,

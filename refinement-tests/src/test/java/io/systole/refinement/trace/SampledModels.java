@@ -1,7 +1,7 @@
 package io.systole.refinement.trace;
 
 import io.systole.conformance.Protocol;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.CibEffect;
@@ -134,7 +134,7 @@ final class SampledModels {
     Vote next = new Vote(new Round(round.view(), round.number() + 1), late.vote().seen());
     Machine<ElectionState, ElectionEvent, ElectionEffect> machine =
         samples.watched(
-            new Election(new ElectionConstants(taken.node(), Names.count(3).all())),
+            new Election(new ElectionConstants(taken.node(), NodeNumbering.count(3).all())),
             ElectionEvent.class,
             _ -> taken.node());
     ElectionState state = (ElectionState) taken.pre();

@@ -3,7 +3,7 @@ package io.systole.refinement.trace;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.run.RunCheck;
 import io.systole.kernel.Trace;
 import io.systole.kernel.trace.JsonException;
@@ -89,7 +89,7 @@ final class SimulatedTraces {
             steps.getFirst().machine(),
             "example",
             0,
-            Names.count(3).all(),
+            NodeNumbering.count(3).all(),
             constants);
     steps.forEach(new TraceWriter(header, lines::add)::stepped);
     return lines;

@@ -13,7 +13,7 @@ import io.systole.conformance.binding.ElectionBinding;
 import io.systole.conformance.binding.FencingBinding;
 import io.systole.conformance.binding.FencingValues;
 import io.systole.conformance.binding.JoinBinding;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.binding.TransitionBinding;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
@@ -61,16 +61,16 @@ import org.junit.jupiter.api.Test;
 class SimulationTraceTest {
 
   /** The nodes, and who stands for nobody in the term of a CIB that no DC has made anybody's. */
-  private static final Names NAMES =
-      Names.of(
+  private static final NodeNumbering NAMES =
+      NodeNumbering.of(
           ImmutableSortedSet.<NodeName>naturalOrder()
-              .addAll(Names.count(3).nodes())
+              .addAll(NodeNumbering.count(3).nodes())
               .add(StoredCib.BEFORE_ALL.coordinator())
               .build());
 
   /** The devices of the simulated CIB. */
   private static final ImmutableList<String> DEVICES =
-      Names.count(3).nodes().stream()
+      NodeNumbering.count(3).nodes().stream()
           .flatMap(node -> SimulatedCib.devices(node).stream())
           .collect(ImmutableList.toImmutableList());
 

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.conformance.TraceValidator;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.binding.TransitionBinding;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.protocol.transition.Transition;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class TransitionTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(1, 2);
-  private static final Names NAMES = Names.count(1);
+  private static final NodeNumbering NAMES = NodeNumbering.count(1);
   private static final int TRANSITIONS = 100;
 
   @Test

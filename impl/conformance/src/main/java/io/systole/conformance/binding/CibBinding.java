@@ -23,10 +23,10 @@ public final class CibBinding implements Binding<CibState, CibEvent, CibEffect> 
   private static final Tla NO_EPOCH = Tla.tuple(Tla.of(0), Tla.of(0));
   private static final Tla SENT = Tla.of(-1);
 
-  private final Names names;
+  private final NodeNumbering names;
   private final CibContents contents;
 
-  public CibBinding(Names names, CibContents contents) {
+  public CibBinding(NodeNumbering names, CibContents contents) {
     this.names = names;
     this.contents = contents;
   }

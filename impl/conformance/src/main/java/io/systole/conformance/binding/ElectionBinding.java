@@ -11,7 +11,7 @@ import io.systole.protocol.election.Vote;
 import java.util.TreeMap;
 
 /** Converts the election's states, events and effects for {@code spec/election/ElectionNode}. */
-public record ElectionBinding(Names names)
+public record ElectionBinding(NodeNumbering names)
     implements Binding<ElectionState, ElectionEvent, ElectionEffect> {
 
   @Override

@@ -35,7 +35,7 @@ import java.util.TreeMap;
 public record FencingBinding(FencingValues values)
     implements Binding<FencingState, FencingEvent, FencingEffect> {
 
-  private Names names() {
+  private NodeNumbering names() {
     return values.names();
   }
 

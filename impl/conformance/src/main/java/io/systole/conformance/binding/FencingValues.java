@@ -21,7 +21,7 @@ import java.util.TreeMap;
  *
  * @param devices the sorted ids of all devices; the specification numbers them from 1
  */
-public record FencingValues(Names names, ImmutableList<String> devices) {
+public record FencingValues(NodeNumbering names, ImmutableList<String> devices) {
 
   private static final Tla NOBODY = Tla.of(0);
 

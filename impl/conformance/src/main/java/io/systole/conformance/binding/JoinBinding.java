@@ -18,7 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Converts the join machine's states, events and effects for {@code spec/join/JoinNode}. */
-public record JoinBinding(Names names) implements Binding<JoinState, JoinEvent, JoinEffect> {
+public record JoinBinding(NodeNumbering names)
+    implements Binding<JoinState, JoinEvent, JoinEffect> {
 
   private static final Tla NOBODY = Tla.of(0);
 

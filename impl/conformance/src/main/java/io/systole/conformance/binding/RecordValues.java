@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  *
  * <p>XML and the fields {@code reason}, {@code remedy} and {@code label} are omitted.
  */
-public record RecordValues(Names names) {
+public record RecordValues(NodeNumbering names) {
 
   private static final ImmutableSet<String> TEXTS = ImmutableSet.of("reason", "remedy", "label");
 

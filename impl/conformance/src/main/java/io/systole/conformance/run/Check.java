@@ -3,7 +3,7 @@ package io.systole.conformance.run;
 /** Checks one rule on the traces of a cluster run. */
 interface Check {
   /** Receives each step. The steps of one process arrive in the order in which they ran. */
-  void read(Line line);
+  void read(TraceLine line);
 
   /** Called after the last step, to report the problems that only the whole run shows. */
   default void finish() {}

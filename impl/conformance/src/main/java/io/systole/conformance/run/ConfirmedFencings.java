@@ -12,22 +12,22 @@ final class ConfirmedFencings implements Check {
   private static final int PROMISE = 2;
 
   private final Findings findings;
-  private final Map<Line.Life, Controller> controllers = new HashMap<>();
+  private final Map<TraceLine.Life, Controller> controllers = new HashMap<>();
 
   /** The fencings of one controller. */
   private static final class Controller {
     /** The fencing targets of the controller's current step, by transition and action. */
-    final Map<Value, String> targets = new HashMap<>();
+    final Map<TraceValue, String> targets = new HashMap<>();
 
     /** Targets from earlier steps. A remote node without resources is done within one step. */
-    final Map<Value, String> awaited = new HashMap<>();
+    final Map<TraceValue, String> awaited = new HashMap<>();
 
     /** The targets that a transition counted as fenced. The controller's next line checks them. */
-    final Map<String, Place> done = new TreeMap<>();
+    final Map<String, TracePosition> done = new TreeMap<>();
 
-    final Set<Value> requests = new HashSet<>();
+    final Set<TraceValue> requests = new HashSet<>();
     final Set<String> successes = new HashSet<>();
-    final Map<String, Place> failures = new HashMap<>();
+    final Map<String, TracePosition> failures = new HashMap<>();
 
     /** The nodes that were in a view of this controller, and so are not remote nodes. */
     final Set<String> clusterNodes = new HashSet<>();
@@ -38,7 +38,7 @@ final class ConfirmedFencings implements Check {
   }
 
   @Override
-  public void read(Line line) {
+  public void read(TraceLine line) {
     if (line.machine().equals("Transition")) {
       transition(line, controller(line));
     } else if (line.machine().equals("Controller")) {
@@ -47,21 +47,21 @@ final class ConfirmedFencings implements Check {
     }
   }
 
-  private Controller controller(Line line) {
+  private Controller controller(TraceLine line) {
     return controllers.computeIfAbsent(line.life().of("Controller"), _ -> new Controller());
   }
 
-  private static void transition(Line line, Controller controller) {
-    for (Value effect : line.effects("PerformAction")) {
-      Value action = effect.at("action");
+  private static void transition(TraceLine line, Controller controller) {
+    for (TraceValue effect : line.effects("PerformAction")) {
+      TraceValue action = effect.at("action");
       if (action.at("kind").is("CLUSTER") && action.at("operation").is("stonith")) {
         controller.targets.put(
-            Value.of("transition", effect.at("transition"), "action", action.at("id")),
+            TraceValue.of("transition", effect.at("transition"), "action", action.at("id")),
             action.at("node").text());
       }
     }
     if (line.action().equals("ActionEnded") && line.args().at("succeeded").isTrue()) {
-      Value action = line.args().only("transition", "action");
+      TraceValue action = line.args().only("transition", "action");
       String early = controller.targets.remove(action);
       String target = early == null ? controller.awaited.remove(action) : early;
       if (target != null && (early == null || controller.clusterNodes.contains(target))) {
@@ -70,8 +70,8 @@ final class ConfirmedFencings implements Check {
     }
   }
 
-  private void receive(Line line, Controller controller) {
-    Value args = line.args();
+  private void receive(TraceLine line, Controller controller) {
+    TraceValue args = line.args();
     String target = args.at("target").text();
     boolean succeeded = args.at("succeeded").isTrue();
     args.at("view", "nodes").items().forEach(node -> controller.clusterNodes.add(node.text()));
@@ -97,13 +97,13 @@ final class ConfirmedFencings implements Check {
         .forEach(early -> controller.requests.add(request(early.at("fence"))));
   }
 
-  private static Value request(Value fence) {
+  private static TraceValue request(TraceValue fence) {
     return fence.only("epoch", "target", "action");
   }
 
-  private void checkDone(Line line, Controller controller) {
+  private void checkDone(TraceLine line, Controller controller) {
     controller.done.forEach((target, place) -> {
-      Place failure = controller.failures.remove(target);
+      TracePosition failure = controller.failures.remove(target);
       if (!controller.successes.remove(target)) {
         findings.broken(
             PROMISE,

@@ -21,18 +21,18 @@ final class ConfirmedOperations implements Check {
   private final Findings findings;
 
   /** The keys of each DC's orders, by transition and action. */
-  private final Map<List<Object>, Value> keys = new HashMap<>();
+  private final Map<List<Object>, TraceValue> keys = new HashMap<>();
 
-  private final Map<Value, Place> confirmed = new HashMap<>();
-  private final Map<Value, Place> failed = new HashMap<>();
-  private final Set<Value> succeeded = new HashSet<>();
+  private final Map<TraceValue, TracePosition> confirmed = new HashMap<>();
+  private final Map<TraceValue, TracePosition> failed = new HashMap<>();
+  private final Set<TraceValue> succeeded = new HashSet<>();
 
   ConfirmedOperations(Findings findings) {
     this.findings = findings;
   }
 
   @Override
-  public void read(Line line) {
+  public void read(TraceLine line) {
     if (line.machine().equals("Executor")) {
       line.effects("Tell").forEach(effect -> result(line, effect.at("entry")));
     } else if (line.machine().equals("Controller")) {
@@ -43,19 +43,19 @@ final class ConfirmedOperations implements Check {
     } else if (line.is("Ledger", "OperationEnded") && line.args().at("ending").is("SUCCEEDED")) {
       confirmed.put(line.args().at("key"), line.place());
     } else if (line.is("Transition", "ActionEnded") && line.args().at("succeeded").isTrue()) {
-      Value key = keys.get(action(line, line.args()));
+      TraceValue key = keys.get(action(line, line.args()));
       if (key != null) {
         confirmed.put(key, line.place());
       }
     }
   }
 
-  private static List<Object> action(Line line, Value numbers) {
+  private static List<Object> action(TraceLine line, TraceValue numbers) {
     return List.of(line.life().of("Controller"), numbers.only("transition", "action"));
   }
 
-  private void result(Line line, Value entry) {
-    Value key = entry.at("order", "key");
+  private void result(TraceLine line, TraceValue entry) {
+    TraceValue key = entry.at("order", "key");
     if (Orders.hasEndedWell(entry)) {
       succeeded.add(key);
     } else if (DECISIVE.contains(Task.of(entry.at("order", "operation", "name").text()))) {
@@ -66,7 +66,7 @@ final class ConfirmedOperations implements Check {
   @Override
   public void finish() {
     confirmed.forEach((key, place) -> {
-      Place failure = failed.get(key);
+      TracePosition failure = failed.get(key);
       if (failure != null && !succeeded.contains(key)) {
         findings.broken(
             PROMISE,

@@ -12,32 +12,32 @@ final class FencingResults implements Check {
   private static final int PROMISE = 5;
 
   private final Findings findings;
-  private final Map<Value, Decision> decisions = new HashMap<>();
+  private final Map<TraceValue, Decision> decisions = new HashMap<>();
 
   /** The line in which an operation has ended, by fencer and operation. */
-  private final Map<List<Object>, Place> ended = new HashMap<>();
+  private final Map<List<Object>, TracePosition> ended = new HashMap<>();
 
   /** The problems already reported, by fencer and operation: a wrong record stays in the state. */
   private final Set<List<Object>> reported = new HashSet<>();
 
-  private record Decision(Place place, String node, Value result) {}
+  private record Decision(TracePosition place, String node, TraceValue result) {}
 
   FencingResults(Findings findings) {
     this.findings = findings;
   }
 
   @Override
-  public void read(Line line) {
+  public void read(TraceLine line) {
     if (!line.machine().equals("Fencing")) {
       return;
     }
     line.effects().forEach(effect -> compare(line, effect.at("record")));
-    for (Value record : line.state().at("history", "records").mapValues()) {
+    for (TraceValue record : line.state().at("history", "records").mapValues()) {
       compare(line, record);
       if (record.at("conclusion").isThere()) {
         ended.putIfAbsent(operation(line, record), line.place());
       } else {
-        Place end = ended.get(operation(line, record));
+        TracePosition end = ended.get(operation(line, record));
         if (end != null) {
           report(line, record, "is pending again after its end in " + end.from(line.place()));
         }
@@ -46,12 +46,12 @@ final class FencingResults implements Check {
   }
 
   /** Ignores {@code LOST}, which peers presume until they receive the originator's decision. */
-  private void compare(Line line, Value record) {
-    Value status = record.at("conclusion", "status");
+  private void compare(TraceLine line, TraceValue record) {
+    TraceValue status = record.at("conclusion", "status");
     if (!status.isThere() || status.is("LOST")) {
       return;
     }
-    Value result = Value.of("aim", record.at("aim"), "status", status);
+    TraceValue result = TraceValue.of("aim", record.at("aim"), "status", status);
     Decision first =
         decisions.putIfAbsent(record.at("id"), new Decision(line.place(), line.node(), result));
     if (first != null) {
@@ -70,11 +70,11 @@ final class FencingResults implements Check {
     }
   }
 
-  private static List<Object> operation(Line line, Value record) {
+  private static List<Object> operation(TraceLine line, TraceValue record) {
     return List.of(line.life(), record.at("id"));
   }
 
-  private void report(Line line, Value record, String how) {
+  private void report(TraceLine line, TraceValue record, String how) {
     if (reported.add(operation(line, record))) {
       findings.broken(
           PROMISE,

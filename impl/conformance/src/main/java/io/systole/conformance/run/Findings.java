@@ -12,10 +12,11 @@ import java.util.TreeMap;
 
 /** Collects the problems that the checks find in a run. */
 final class Findings {
-  private final Map<Place, Set<TraceProblem>> problems =
-      new TreeMap<>(Comparator.comparing(Place::file).thenComparingLong(Place::line));
+  private final Map<TracePosition, Set<TraceProblem>> problems =
+      new TreeMap<>(
+          Comparator.comparing(TracePosition::file).thenComparingLong(TracePosition::line));
 
-  void notAsSent(Place place, String detail) {
+  void notAsSent(TracePosition place, String detail) {
     add(place, TraceProblem.Kind.NOT_AS_SENT, detail);
   }
 
@@ -24,11 +25,11 @@ final class Findings {
    *
    * @param promise the promise's number in {@code ARCHITECTURE.md}
    */
-  void broken(int promise, Place place, String detail) {
+  void broken(int promise, TracePosition place, String detail) {
     add(place, TraceProblem.Kind.BROKEN_PROMISE, "promise " + promise + ": " + detail);
   }
 
-  private void add(Place place, TraceProblem.Kind kind, String detail) {
+  private void add(TracePosition place, TraceProblem.Kind kind, String detail) {
     problems
         .computeIfAbsent(place, _ -> new LinkedHashSet<>())
         .add(new TraceProblem(kind, place.line(), detail));

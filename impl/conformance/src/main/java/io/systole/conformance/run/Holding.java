@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param limit how many instances may have the role, according to the order
  * @param needsFencing false for a remote node's connection, which moves without a fencing
  */
-record Holding(Place place, String node, Role role, long limit, boolean needsFencing) {
+record Holding(TracePosition place, String node, Role role, long limit, boolean needsFencing) {
   private static final ImmutableSet<Task> STARTS = ImmutableSet.of(Task.START, Task.MIGRATE_FROM);
   private static final ImmutableSet<Task> RELEASES =
       ImmutableSet.of(Task.STOP, Task.MIGRATE_TO, Task.DELETE);
@@ -36,7 +36,7 @@ record Holding(Place place, String node, Role role, long limit, boolean needsFen
     }
 
     /** Whether a DC may learn from this order that the role has ended. */
-    boolean mayEndBy(Value order) {
+    boolean mayEndBy(TraceValue order) {
       Task operation = Task.of(order.at("operation", "name").text());
       return order.at("resource").is(resource)
           && (RELEASES.contains(operation)
@@ -46,16 +46,16 @@ record Holding(Place place, String node, Role role, long limit, boolean needsFen
   }
 
   /** The holding that an order begins by a promotion, or by starting a run-once resource. */
-  static Optional<Holding> begunBy(Line line, Value order) {
+  static Optional<Holding> begunBy(TraceLine line, TraceValue order) {
     Task operation = Task.of(order.at("operation", "name").text());
-    Value parameters = order.at("parameters");
+    TraceValue parameters = order.at("parameters");
     boolean promotes = operation == Task.PROMOTE;
     boolean starts = STARTS.contains(operation) && mayRunOnce(order);
     if (!promotes && !starts) {
       return Optional.empty();
     }
     Long most = promotes ? Longs.tryParse(parameters.at("CRM_meta_promoted_max").text()) : null;
-    Value agent = order.at("agent");
+    TraceValue agent = order.at("agent");
     boolean isConnection = agent.at("provider").is("pacemaker") && agent.at("type").is("remote");
     return Optional.of(
         new Holding(
@@ -66,8 +66,8 @@ record Holding(Place place, String node, Role role, long limit, boolean needsFen
             !isConnection));
   }
 
-  private static boolean mayRunOnce(Value order) {
-    Value parameters = order.at("parameters");
+  private static boolean mayRunOnce(TraceValue order) {
+    TraceValue parameters = order.at("parameters");
     return !order.at("agent", "standard").is("stonith")
         && (!parameters.at("CRM_meta_clone").isThere()
             || parameters.at("CRM_meta_globally_unique").is("true")

@@ -14,36 +14,36 @@ import java.util.stream.Stream;
 
 /** Tracks which nodes may hold which resources, from the traces of their executors. */
 final class Holdings {
-  private final Map<Line.Life, Executor> executors = new HashMap<>();
-  private final Map<Value, Holding> byKey = new HashMap<>();
+  private final Map<TraceLine.Life, Executor> executors = new HashMap<>();
+  private final Map<TraceValue, Holding> byKey = new HashMap<>();
   private final Map<Stay, ImmutableList<Holding>> carried = new HashMap<>();
   private final Map<Holding, End> ends = new HashMap<>();
 
   /** The holdings that outlasted a probe or a failed stop or demotion, by the order's key. */
-  private final SetMultimap<Value, Holding> survivors = HashMultimap.create();
+  private final SetMultimap<TraceValue, Holding> survivors = HashMultimap.create();
 
   /** The period during which a node obeys one epoch. */
-  record Stay(String node, Value epoch) {}
+  record Stay(String node, TraceValue epoch) {}
 
   /**
    * The end of a holding.
    *
    * @param ordered false if a result showed that the resource left its role without an order
    */
-  record End(Value epoch, boolean ordered) {}
+  record End(TraceValue epoch, boolean ordered) {}
 
   private static final class Executor {
     final Map<Holding.Role, Holding> held = new LinkedHashMap<>();
 
     /** The holdings that a running call may end, by the key of the call's order. */
-    final Map<Value, List<Holding>> ending = new HashMap<>();
+    final Map<TraceValue, List<Holding>> ending = new HashMap<>();
 
-    Value epoch = Value.of();
+    TraceValue epoch = TraceValue.of();
   }
 
-  void read(Line line) {
+  void read(TraceLine line) {
     Executor executor = executors.computeIfAbsent(line.life(), _ -> new Executor());
-    for (Value effect : line.effects()) {
+    for (TraceValue effect : line.effects()) {
       switch (effect.type()) {
         case "RememberEpoch" -> {
           executor.epoch = effect.at("epoch");
@@ -59,7 +59,7 @@ final class Holdings {
     }
   }
 
-  private void run(Line line, Executor executor, Value order) {
+  private void run(TraceLine line, Executor executor, TraceValue order) {
     List<Holding> ending =
         held(executor, order.at("resource")).stream()
             .filter(holding -> holding.role().mayEndBy(order))
@@ -75,8 +75,8 @@ final class Holdings {
         });
   }
 
-  private void result(Executor executor, Value entry) {
-    Value key = entry.at("order", "key");
+  private void result(Executor executor, TraceValue entry) {
+    TraceValue key = entry.at("order", "key");
     for (Holding holding : executor.ending.getOrDefault(key, List.of())) {
       if (outlasts(holding.role(), entry)) {
         survivors.put(key, holding);
@@ -90,8 +90,8 @@ final class Holdings {
         .forEach(holding -> end(executor, holding, false));
   }
 
-  private static boolean outlasts(Holding.Role role, Value entry) {
-    Value order = entry.at("order");
+  private static boolean outlasts(Holding.Role role, TraceValue entry) {
+    TraceValue order = entry.at("order");
     if (Orders.isProbe(order)) {
       return hasResult(entry, OcfResult.PROMOTED, OcfResult.DEGRADED_PROMOTED)
           || (!role.promoted() && Orders.hasEndedWell(entry));
@@ -99,19 +99,19 @@ final class Holdings {
     return !Orders.hasEndedWell(entry) && !order.at("parameters", "CRM_meta_on_fail").is("ignore");
   }
 
-  private static boolean showsLoss(Holding.Role role, Value entry) {
+  private static boolean showsLoss(Holding.Role role, TraceValue entry) {
     return hasResult(entry, OcfResult.NOT_RUNNING, OcfResult.NOT_INSTALLED)
         || (role.promoted()
             && entry.at("order", "operation", "name").is("monitor")
             && Orders.hasEndedWell(entry));
   }
 
-  private static boolean hasResult(Value entry, int one, int other) {
+  private static boolean hasResult(TraceValue entry, int one, int other) {
     long rc = entry.at("outcome", "rcCode").number();
     return entry.at("outcome", "opStatus").number() == Outcome.DONE && (rc == one || rc == other);
   }
 
-  private static List<Holding> held(Executor executor, Value resource) {
+  private static List<Holding> held(Executor executor, TraceValue resource) {
     return Stream.of(false, true)
         .map(promoted -> new Holding.Role(resource.text(), promoted))
         .flatMap(role -> Stream.ofNullable(executor.held.get(role)))
@@ -124,7 +124,7 @@ final class Holdings {
   }
 
   /** The holding begun by the order with this key, if an executor has run the order. */
-  Optional<Holding> begunBy(Value key) {
+  Optional<Holding> begunBy(TraceValue key) {
     return Optional.ofNullable(byKey.get(key));
   }
 
@@ -138,7 +138,7 @@ final class Holdings {
   }
 
   /** Whether the result of the order with this key shows that the holding continues. */
-  boolean survives(Holding holding, Value key) {
+  boolean survives(Holding holding, TraceValue key) {
     return survivors.containsEntry(key, holding);
   }
 }

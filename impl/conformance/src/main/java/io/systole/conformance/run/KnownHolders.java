@@ -26,13 +26,13 @@ final class KnownHolders {
   /** The confirmations seen. A repeated confirmation of an epoch, or order, is ignored. */
   private final Set<Holdings.Stay> stays = new HashSet<>();
 
-  private final Set<Value> keys = new HashSet<>();
+  private final Set<TraceValue> keys = new HashSet<>();
   private List<String> view = List.of();
   private boolean hasFencer;
-  private Value plannedCib = Value.of();
+  private TraceValue plannedCib = TraceValue.of();
 
   /** A node, the last epoch that it has joined, and its holdings. */
-  private record Member(Value epoch, List<Holding> held) {}
+  private record Member(TraceValue epoch, List<Holding> held) {}
 
   KnownHolders(String self, Holdings holdings, Findings findings) {
     this.self = self;
@@ -67,8 +67,8 @@ final class KnownHolders {
   }
 
   /** A node confirms an epoch after its executor adopts it, and before the epoch's first order. */
-  void join(String sender, Value message) {
-    Value epoch = message.at("epoch");
+  void join(String sender, TraceValue message) {
+    TraceValue epoch = message.at("epoch");
     if (epoch.isThere() && !epoch.at("coordinator").is(self)) {
       // Another node is the DC, and may fence the nodes of earlier epochs.
       members.values().removeIf(member -> !member.epoch().equals(epoch));
@@ -82,19 +82,19 @@ final class KnownHolders {
     }
   }
 
-  void plan(Value cib) {
+  void plan(TraceValue cib) {
     plannedCib = cib;
   }
 
-  void order(Place place, Value message) {
-    Value key = message.at("key");
-    Value epoch = message.at("epoch");
+  void order(TracePosition place, TraceValue message) {
+    TraceValue key = message.at("key");
+    TraceValue epoch = message.at("epoch");
     if (!keys.add(key)) {
       return;
     }
     Member member = members.get(message.at("to").text());
     if (member != null && !member.held().isEmpty()) {
-      Value order = Orders.ofXml(message.at("operation"));
+      TraceValue order = Orders.ofXml(message.at("operation"));
       member.held().removeIf(held -> held.role().mayEndBy(order) && !holdings.survives(held, key));
     }
     holdings
@@ -110,7 +110,7 @@ final class KnownHolders {
         });
   }
 
-  private void check(Holding begun, Value epoch, Place order) {
+  private void check(Holding begun, TraceValue epoch, TracePosition order) {
     List<Holding> rivals = new ArrayList<>();
     for (Member member : members.values()) {
       member.held().stream()
@@ -127,12 +127,12 @@ final class KnownHolders {
   }
 
   /** Whether the holding still counts: no DC can have seen it end unless this controller has. */
-  private boolean stands(Holding held, Value joined, Value epoch) {
+  private boolean stands(Holding held, TraceValue joined, TraceValue epoch) {
     var end = holdings.endOf(held).filter(one -> one.epoch().equals(joined));
     if (view.contains(held.node()) && joined.equals(epoch)) {
       return end.filter(one -> !one.ordered()).isEmpty();
     }
-    Value coordinator = joined.at("coordinator");
+    TraceValue coordinator = joined.at("coordinator");
     return end.isEmpty()
         && (coordinator.is(self) || coordinator.is(held.node()))
         && held.needsFencing()
@@ -142,7 +142,7 @@ final class KnownHolders {
             .isPresent();
   }
 
-  private static String text(Holding begun, Holding rival, long limit, Place order) {
+  private static String text(Holding begun, Holding rival, long limit, TracePosition order) {
     String resource = begun.role().resource();
     return String.format(
         Locale.ROOT,

@@ -11,17 +11,17 @@ final class ObeyedEpochs implements Check {
   private static final int PROMISE = 4;
 
   private final Findings findings;
-  private final Map<Line.Life, Seen> greatest = new HashMap<>();
+  private final Map<TraceLine.Life, Seen> greatest = new HashMap<>();
 
-  private record Seen(Epoch epoch, Place place) {}
+  private record Seen(Epoch epoch, TracePosition place) {}
 
   ObeyedEpochs(Findings findings) {
     this.findings = findings;
   }
 
   @Override
-  public void read(Line line) {
-    Value args = line.args();
+  public void read(TraceLine line) {
+    TraceValue args = line.args();
     switch (line.machine() + " " + line.action()) {
       case "Executor EpochSeen", "Fencing EpochSeen", "Controller EpochSeen" ->
           args.at("epoch").epoch().ifPresent(epoch -> see(line, epoch));
@@ -32,7 +32,7 @@ final class ObeyedEpochs implements Check {
     }
   }
 
-  private void obey(Line line, Value order) {
+  private void obey(TraceLine line, TraceValue order) {
     Optional<Epoch> epoch = order.epoch();
     if (epoch.isEmpty() || !line.isTaken()) {
       return;
@@ -52,7 +52,7 @@ final class ObeyedEpochs implements Check {
     }
   }
 
-  private Seen see(Line line, Epoch epoch) {
+  private Seen see(TraceLine line, Epoch epoch) {
     return greatest.merge(
         line.life(),
         new Seen(epoch, line.place()),

@@ -14,28 +14,28 @@ final class Orders {
 
   private Orders() {}
 
-  static Value ofRecord(Value order) {
+  static TraceValue ofRecord(TraceValue order) {
     return order.only("resource", "agent", "operation", "parameters");
   }
 
   /** Parses an {@code <rsc_op>}. Invalid input yields a value that equals no valid order. */
-  static Value ofXml(Value operation) {
+  static TraceValue ofXml(TraceValue operation) {
     try {
       return ofRecord(
-          new Value(
+          new TraceValue(
               Json.parse(CanonicalJson.json(OperationOrder.parse(Xml.parse(operation.text()))))));
     } catch (XmlException | JsonException | IllegalArgumentException _) {
-      return Value.of("invalid", operation);
+      return TraceValue.of("invalid", operation);
     }
   }
 
-  static boolean isProbe(Value order) {
+  static boolean isProbe(TraceValue order) {
     return order.at("operation", "name").is("monitor")
         && order.at("operation", "intervalMillis").number() == 0;
   }
 
   /** Whether an executor's result entry reports a success or a running resource. */
-  static boolean hasEndedWell(Value entry) {
+  static boolean hasEndedWell(TraceValue entry) {
     long rc = entry.at("outcome", "rcCode").number();
     return entry.at("outcome", "opStatus").number() == Outcome.DONE
         && (rc == OcfResult.OK || rc == OcfResult.DEGRADED);

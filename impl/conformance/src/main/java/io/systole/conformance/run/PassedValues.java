@@ -14,9 +14,9 @@ final class PassedValues implements Check {
   }
 
   @Override
-  public void read(Line line) {
-    Value args = line.args();
-    for (Value effect : line.effects()) {
+  public void read(TraceLine line) {
+    TraceValue args = line.args();
+    for (TraceValue effect : line.effects()) {
       switch (line.machine() + " " + line.action() + " " + effect.type()) {
         case "Cib ChangeProposed Multicast" ->
             same(line, args.only("change"), effect.at("message").only("change"));
@@ -36,17 +36,17 @@ final class PassedValues implements Check {
   }
 
   /** An order without the parameter that the controller adds for remote nodes. */
-  private static Value order(Value order) {
-    Value operation = Orders.ofXml(order.at("operation"));
-    return Value.of(
+  private static TraceValue order(TraceValue order) {
+    TraceValue operation = Orders.ofXml(order.at("operation"));
+    return TraceValue.of(
         "order", order.only("epoch", "key"),
         "operation", operation.without("parameters"),
         "parameters", operation.at("parameters").without(OperationOrder.LAST_REMOTE_CALL));
   }
 
   /** Does not compare parameters: a call may use those with which its resource was started. */
-  private void ran(Line line, Value call) {
-    Value order = line.args().at("order");
+  private void ran(TraceLine line, TraceValue call) {
+    TraceValue order = line.args().at("order");
     if (call.at("order", "key").equals(order.at("key")) && !call.at("again").isTrue()) {
       same(
           line,
@@ -55,7 +55,7 @@ final class PassedValues implements Check {
     }
   }
 
-  private void reported(Line line, Value entry) {
+  private void reported(TraceLine line, TraceValue entry) {
     if (entry.at("callId").equals(line.args().at("callId"))) {
       same(
           line,
@@ -64,7 +64,7 @@ final class PassedValues implements Check {
     }
   }
 
-  private void same(Line line, Value received, Value passed) {
+  private void same(TraceLine line, TraceValue received, TraceValue passed) {
     passed
         .differenceFrom(received)
         .ifPresent(how ->

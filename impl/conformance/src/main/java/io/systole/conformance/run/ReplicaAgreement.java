@@ -33,15 +33,15 @@ final class ReplicaAgreement implements Check {
   /** The rounds in which a configuration was set aside, which the promise allows. */
   private final NavigableSet<Epoch> conflicts = new TreeSet<>();
 
-  private record Copy(Place place, String node, CibVersion version, String digest) {}
+  private record Copy(TracePosition place, String node, CibVersion version, String digest) {}
 
   ReplicaAgreement(Findings findings) {
     this.findings = findings;
   }
 
   @Override
-  public void read(Line line) {
-    Value mode = line.state().at("mode");
+  public void read(TraceLine line) {
+    TraceValue mode = line.state().at("mode");
     if (!line.machine().equals("Cib") || !mode.type().equals("Synchronised")) {
       return;
     }
@@ -65,9 +65,9 @@ final class ReplicaAgreement implements Check {
     }
   }
 
-  private void term(Line line, Epoch term, Copy copy) {
+  private void term(TraceLine line, Epoch term, Copy copy) {
     agree("configuration " + copy.version() + " in term " + term, "", copy);
-    Value lineage = line.state().at("copy", "lineage");
+    TraceValue lineage = line.state().at("copy", "lineage");
     if (lineage.at("survivors").isThere() && !lineage.at("survivors", "basis").is("FENCING")) {
       return; // a branch promises no order with other terms
     }
@@ -75,8 +75,8 @@ final class ReplicaAgreement implements Check {
     oldest.merge(term, copy, (known, now) -> isOlder(now, known) ? now : known);
     // Skip changes of the status, which are acknowledged at once and may be lost.
     if (line.args().at("message").type().equals("Persisted")) {
-      for (Value effect : line.effects("TellChanged")) {
-        Value version = effect.at("version");
+      for (TraceValue effect : line.effects("TellChanged")) {
+        TraceValue version = effect.at("version");
         CibVersion.parse(version.at("adminEpoch") + "." + version.at("epoch") + ".0")
             .map(done -> new Copy(line.place(), line.node(), done, digest(done, term)))
             .ifPresent(done -> acknowledged.merge(term, done, ReplicaAgreement::newer));

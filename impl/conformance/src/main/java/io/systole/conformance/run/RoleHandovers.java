@@ -4,9 +4,9 @@ import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import io.systole.cib.secrets.SecretNames;
-import io.systole.conformance.run.Ledger.Fact;
-import io.systole.conformance.run.Ledger.Subject;
-import io.systole.conformance.run.Ledger.Weight;
+import io.systole.conformance.run.HandoverMatcher.Fact;
+import io.systole.conformance.run.HandoverMatcher.Subject;
+import io.systole.conformance.run.HandoverMatcher.Weight;
 import io.systole.kernel.trace.CanonicalJson;
 import io.systole.xml.Element;
 import java.util.HashSet;
@@ -17,19 +17,19 @@ import java.util.Set;
 /** Checks that requests and answers between the roles of a node arrive unchanged. */
 final class RoleHandovers implements Check {
   private static final String CONTROLLER = "Controller";
-  private static final Value NOTHING = Value.of();
+  private static final TraceValue NOTHING = TraceValue.of();
 
-  private final Ledger ledger;
+  private final HandoverMatcher ledger;
 
   /** The keys of the orders that each controller has passed to its executor. */
   private final Set<List<Object>> orders = new HashSet<>();
 
   RoleHandovers(Findings findings) {
-    this.ledger = new Ledger(findings);
+    this.ledger = new HandoverMatcher(findings);
   }
 
   @Override
-  public void read(Line line) {
+  public void read(TraceLine line) {
     switch (line.machine()) {
       case CONTROLLER -> {
         controllerReceives(line);
@@ -48,7 +48,7 @@ final class RoleHandovers implements Check {
     ledger.finish();
   }
 
-  private void controllerSends(Line line, Value effect) {
+  private void controllerSends(TraceLine line, TraceValue effect) {
     switch (effect.type()) {
       case "Execute" -> {
         orders.add(List.of(line.life(), effect.at("key")));
@@ -65,8 +65,8 @@ final class RoleHandovers implements Check {
     }
   }
 
-  private void controllerReceives(Line line) {
-    Value args = line.args();
+  private void controllerReceives(TraceLine line) {
+    TraceValue args = line.args();
     switch (line.action()) {
       case "CibChanged" -> ledger.received(line, cib(line, args.at("cib")), Weight.IN_ORDER);
       case "EditsAccepted" -> ledger.received(line, accepted(line, args), Weight.CHECKED);
@@ -85,19 +85,19 @@ final class RoleHandovers implements Check {
       case "AttributeChanged" ->
           ledger.received(line, attribute(line, args, args.at("value")), Weight.CHECKED);
       case "AttributesTold" ->
-          args.at("values").members().forEach((node, all) -> told(line, node, new Value(all)));
+          args.at("values").members().forEach((node, all) -> told(line, node, new TraceValue(all)));
       default -> {}
     }
   }
 
   /** Records local results only. Remote executors have no trace; notifications name no node. */
-  private void executed(Line line) {
-    Value args = line.args();
+  private void executed(TraceLine line) {
+    TraceValue args = line.args();
     Optional<Element> resource = args.at("result").xml();
     Optional<Element> entry = resource.flatMap(all -> all.child("lrm_rsc_op"));
     if (entry.isPresent() && entry.get().attribute("on_node", "").equals(line.node())) {
-      Value result =
-          Value.of(
+      TraceValue result =
+          TraceValue.of(
               "resource", resource.get().id(),
               "rc", args.at("rc"),
               "rc-code", entry.get().attribute("rc-code", ""));
@@ -108,58 +108,59 @@ final class RoleHandovers implements Check {
     }
   }
 
-  private void told(Line line, String node, Value all) {
+  private void told(TraceLine line, String node, TraceValue all) {
     for (String name : all.members().keySet()) {
-      Value key = Value.of("node", node, "name", name);
+      TraceValue key = TraceValue.of("node", node, "name", name);
       ledger.received(line, attribute(line, key, all.at(name)), Weight.UNCHECKED);
     }
   }
 
-  private void replica(Line line) {
-    Value args = line.args();
+  private void replica(TraceLine line) {
+    TraceValue args = line.args();
     if (line.seq() == 1) {
       ledger.perhapsSent(line, cib(line, line.fields().at("initial", "copy", "cib")));
     }
     ledger.sent(line, cib(line, line.state().at("copy", "cib")));
     line.effects("TellChanged").forEach(done -> ledger.sent(line, accepted(line, done)));
     line.effects("TellSynchronised").forEach(end -> ledger.sent(line, roundEnd(line, end)));
-    Value change = args.at("change");
+    TraceValue change = args.at("change");
     if (line.action().equals("SynchroniseOrdered")) {
       ledger.received(line, round(line, args), Weight.CHECKED);
     } else if (change.at("epoch").isThere()) {
       // Only a DC's change has an epoch. The last edit may be the CIB manager's signature.
-      List<Value> edits = change.at("edits").items();
+      List<TraceValue> edits = change.at("edits").items();
       edits.stream()
           .limit(Math.max(1, edits.size() - 1))
           .forEach(one -> ledger.received(line, edit(line, change, one), Weight.IN_ORDER));
     }
   }
 
-  private void executor(Line line) {
-    Value order = line.args().at("order");
+  private void executor(TraceLine line) {
+    TraceValue order = line.args().at("order");
     if (line.action().equals("Ordered")) {
       Fact fact = order(line, line.args().at("epoch"), order, Orders.ofRecord(order));
       // Any client of the socket can send an order. A refused order has no effect.
       Weight weight = line.isTaken() ? Weight.IN_ORDER : Weight.UNCHECKED;
       ledger.received(line, fact, weight);
     }
-    for (Value effect : line.effects("Tell")) {
-      Value entry = effect.at("entry");
-      Value rc = entry.at("outcome", "rcCode");
-      Value result =
-          Value.of("resource", entry.at("order", "resource"), "rc", rc, "rc-code", rc.toString());
+    for (TraceValue effect : line.effects("Tell")) {
+      TraceValue entry = effect.at("entry");
+      TraceValue rc = entry.at("outcome", "rcCode");
+      TraceValue result =
+          TraceValue.of(
+              "resource", entry.at("order", "resource"), "rc", rc, "rc-code", rc.toString());
       ledger.sent(line, result(line, entry.at("order", "key"), result));
     }
   }
 
-  private void fencer(Line line) {
-    Value request = line.args().at("request");
+  private void fencer(TraceLine line) {
+    TraceValue request = line.args().at("request");
     if (request.at("client").is("controller") && request.at("epoch").isThere()) {
-      Value asked = aim(request.at("aim"), "timeout", request.at("timeout"));
+      TraceValue asked = aim(request.at("aim"), "timeout", request.at("timeout"));
       ledger.received(line, request(request.at("epoch"), asked), Weight.CHECKED);
     }
-    for (Value effect : line.effects("ReplyToClient")) {
-      Value record = effect.at("record");
+    for (TraceValue effect : line.effects("ReplyToClient")) {
+      TraceValue record = effect.at("record");
       // Only the DC's own fencer counts: a peer answers a node's request to fence itself.
       if (record.at("client").is("controller")
           && record.at("asOf", "coordinator").is(line.node())) {
@@ -175,10 +176,10 @@ final class RoleHandovers implements Check {
         .forEach(record -> ledger.perhapsSent(line, fenced(line, "report", record)));
   }
 
-  private void attributes(Line line) {
-    List<Value> changes = line.effects("NotifySubscribers");
-    Set<Value> heldBack = changes.isEmpty() ? Set.of() : heldBack(line);
-    for (Value change : changes) {
+  private void attributes(TraceLine line) {
+    List<TraceValue> changes = line.effects("NotifySubscribers");
+    Set<TraceValue> heldBack = changes.isEmpty() ? Set.of() : heldBack(line);
+    for (TraceValue change : changes) {
       Fact fact = attribute(line, change.at("key"), change.at("text"));
       // A subscriber is not sent the deletions that precede its subscription.
       if (heldBack.contains(change.at("key")) || !change.at("text").isThere()) {
@@ -190,11 +191,11 @@ final class RoleHandovers implements Check {
   }
 
   /** The keys of the private or dampened attributes, whose changes may be withheld. */
-  private static Set<Value> heldBack(Line line) {
-    Set<Value> keys = new HashSet<>();
-    for (Value pair : line.state().at("table", "values").items()) {
-      List<Value> both = pair.items();
-      Value publication = both.isEmpty() ? NOTHING : both.getLast().at("publication");
+  private static Set<TraceValue> heldBack(TraceLine line) {
+    Set<TraceValue> keys = new HashSet<>();
+    for (TraceValue pair : line.state().at("table", "values").items()) {
+      List<TraceValue> both = pair.items();
+      TraceValue publication = both.isEmpty() ? NOTHING : both.getLast().at("publication");
       if (publication.at("isPrivate").isTrue() || publication.at("delayMillis").number() > 0) {
         keys.add(both.getFirst());
       }
@@ -202,24 +203,24 @@ final class RoleHandovers implements Check {
     return keys;
   }
 
-  private static Fact order(Line line, Value epoch, Value keyed, Value order) {
+  private static Fact order(TraceLine line, TraceValue epoch, TraceValue keyed, TraceValue order) {
     return new Subject(line.node(), CONTROLLER, "order", keyed.at("key").toString())
-        .is(Value.of("epoch", epoch, "order", order));
+        .is(TraceValue.of("epoch", epoch, "order", order));
   }
 
-  private static Fact round(Line line, Value round) {
+  private static Fact round(TraceLine line, TraceValue round) {
     return new Subject(line.node(), CONTROLLER, "round", round.only("epoch", "replicas").toString())
         .is(round.only("source"));
   }
 
-  private static Fact edit(Line line, Value change, Value edit) {
+  private static Fact edit(TraceLine line, TraceValue change, TraceValue edit) {
     String digest =
-        CanonicalJson.digest(Value.of("epoch", change.at("epoch"), "edit", edit).json());
+        CanonicalJson.digest(TraceValue.of("epoch", change.at("epoch"), "edit", edit).json());
     return new Subject(line.node(), CONTROLLER, "edit", digest).is(NOTHING);
   }
 
   /** The subject includes target and action: the fencer may decline some requests of an epoch. */
-  private static Fact request(Value epoch, Value fence) {
+  private static Fact request(TraceValue epoch, TraceValue fence) {
     return new Subject(
             epoch.at("coordinator").text(),
             CONTROLLER,
@@ -229,38 +230,38 @@ final class RoleHandovers implements Check {
   }
 
   /** The subject is the digest, because a version may recur with different content. */
-  private static Fact cib(Line line, Value cib) {
+  private static Fact cib(TraceLine line, TraceValue cib) {
     String digest = Iterables.get(Splitter.on(' ').split(cib.text()), 1, "");
     return new Subject(line.node(), "Cib", "CIB", digest).is(cib);
   }
 
-  private static Fact accepted(Line line, Value answer) {
+  private static Fact accepted(TraceLine line, TraceValue answer) {
     return new Subject(line.node(), "Cib", "acknowledgement", answer.at("version").toString())
         .is(NOTHING);
   }
 
-  private static Fact roundEnd(Line line, Value end) {
+  private static Fact roundEnd(TraceLine line, TraceValue end) {
     return new Subject(line.node(), "Cib", "end of a round", end.at("epoch").toString())
         .is(NOTHING);
   }
 
-  private static Fact result(Line line, Value key, Value result) {
+  private static Fact result(TraceLine line, TraceValue key, TraceValue result) {
     return new Subject(line.node(), "Executor", "result", key.toString()).is(result);
   }
 
-  private static Fact fenced(Line line, String kind, Value record) {
+  private static Fact fenced(TraceLine line, String kind, TraceValue record) {
     boolean succeeded = record.at("conclusion", "status").is("SUCCEEDED");
     return fenced(line, kind, record.at("asOf"), aim(record.at("aim"), "succeeded", succeeded));
   }
 
-  private static Fact fenced(Line line, String kind, Value epoch, Value end) {
+  private static Fact fenced(TraceLine line, String kind, TraceValue epoch, TraceValue end) {
     return new Subject(line.node(), "Fencing", kind + " of a fencing", epoch.toString())
         .is(end.only("target", "action", "succeeded"));
   }
 
   /** Converts a fencing's target and action to the controller's format, and adds one field. */
-  private static Value aim(Value aim, String name, Object value) {
-    return Value.of(
+  private static TraceValue aim(TraceValue aim, String name, Object value) {
+    return TraceValue.of(
         "target",
         aim.at("target"),
         "action",
@@ -270,9 +271,9 @@ final class RoleHandovers implements Check {
   }
 
   /** Ignores secret values: the map of all attributes hides them, but a single change does not. */
-  private static Fact attribute(Line line, Value key, Value text) {
+  private static Fact attribute(TraceLine line, TraceValue key, TraceValue text) {
     boolean secret = SecretNames.isSecret(key.at("name").text());
     return new Subject(line.node(), "Attributes", "attribute", key.only("node", "name").toString())
-        .is(secret ? NOTHING : Value.of("value", text));
+        .is(secret ? NOTHING : TraceValue.of("value", text));
   }
 }

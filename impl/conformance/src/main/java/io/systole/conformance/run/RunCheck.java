@@ -24,12 +24,12 @@ public final class RunCheck {
     Findings findings = new Findings();
     List<Check> checks =
         List.of(
-            new Messages(findings),
-            new ControllerParts(findings),
+            new MessageDeliveryCheck(findings),
+            new ControllerRoutingCheck(findings),
             new PassedValues(findings),
             new RoleHandovers(findings),
-            new SingleRuns(findings),
-            new Recoveries(findings),
+            new MutualExclusionCheck(findings),
+            new RecoveryCheck(findings),
             new ConfirmedOperations(findings),
             new ConfirmedFencings(findings),
             new ReplicaAgreement(findings),
@@ -38,7 +38,9 @@ public final class RunCheck {
     for (Map.Entry<String, ? extends List<String>> trace : traces.entrySet()) {
       long number = 0;
       for (String text : ofRun(trace.getValue())) {
-        Line line = new Line(new Place(trace.getKey(), ++number), new Value(Json.parse(text)));
+        TraceLine line =
+            new TraceLine(
+                new TracePosition(trace.getKey(), ++number), new TraceValue(Json.parse(text)));
         if (!line.machine().isEmpty()) {
           checks.forEach(check -> check.read(line));
         }
@@ -53,14 +55,14 @@ public final class RunCheck {
     if (lines.isEmpty()) {
       return lines;
     }
-    Value header = new Value(Json.parse(lines.getFirst()));
+    TraceValue header = new TraceValue(Json.parse(lines.getFirst()));
     Integer first = Ints.tryParse(header.at("constants", TraceHeader.SINGLE_STEPS).text());
     return first == null ? lines : lines.subList(0, Math.clamp(first, 0, lines.size()));
   }
 
   /** Whether the trace covers only one role, and so forms a run with the other roles' traces. */
   public static boolean isOfOneRole(String header) throws JsonException {
-    Value fields = new Value(Json.parse(header));
+    TraceValue fields = new TraceValue(Json.parse(header));
     return fields.at("constants", TraceHeader.PART).is("process")
         && fields.at("nodes").items().size() == 1
         && !fields.at("spec").text().contains(" ");

@@ -5,7 +5,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.conformance.Protocol;
 import io.systole.conformance.SpecCheck;
 import io.systole.conformance.Specifications;
-import io.systole.conformance.Suite;
+import io.systole.conformance.SuiteRunner;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.kernel.trace.TraceProblem;
 import io.systole.tools.command.Command;
@@ -44,7 +44,7 @@ public final class ConformCommand implements Command {
     Protocol protocol = ProtocolNames.inSuite(words.getFirst());
     SpecCheck.Report report;
     try (Specifications specifications = Specifications.open()) {
-      report = Suite.run(specifications, protocol, words.subList(1, words.size()));
+      report = SuiteRunner.run(specifications, protocol, words.subList(1, words.size()));
     } catch (TlcException e) {
       throw ProtocolNames.unchecked(e);
     } catch (IOException e) {

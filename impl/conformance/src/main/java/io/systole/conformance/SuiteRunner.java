@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * Sends the events of a protocol's example trace to another program, and checks each step that the
  * program returns. {@code traces/suite/README.md} describes the exchange.
  */
-public final class Suite {
+public final class SuiteRunner {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -34,7 +34,7 @@ public final class Suite {
   private final BufferedWriter events;
   private final BufferedReader steps;
 
-  private Suite(Process program, Duration patience) {
+  private SuiteRunner(Process program, Duration patience) {
     this.patience = patience;
     this.events = program.outputWriter(StandardCharsets.UTF_8);
     this.steps = program.inputReader(StandardCharsets.UTF_8);
@@ -58,7 +58,7 @@ public final class Suite {
     Process program =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     try {
-      return new Suite(program, patience).play(specifications, protocol, example);
+      return new SuiteRunner(program, patience).play(specifications, protocol, example);
     } catch (JsonException e) {
       throw new IOException("an answer is no JSON: " + e.getMessage(), e);
     } finally {

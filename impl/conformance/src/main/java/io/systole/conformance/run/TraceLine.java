@@ -3,7 +3,7 @@ package io.systole.conformance.run;
 import java.util.List;
 
 /** One step of a trace: its position in the file, and its JSON fields. */
-record Line(Place place, Value fields) {
+record TraceLine(TracePosition place, TraceValue fields) {
   /** Identifies one machine of a node during the lifetime of one process. */
   record Life(String node, String machine, long incarnation) {
     Life of(String otherMachine) {
@@ -44,19 +44,19 @@ record Line(Place place, Value fields) {
     return !fields.at("refused").isThere();
   }
 
-  Value args() {
+  TraceValue args() {
     return fields.at("args");
   }
 
-  Value state() {
+  TraceValue state() {
     return fields.at("state");
   }
 
-  List<Value> effects() {
+  List<TraceValue> effects() {
     return fields.at("effects").items();
   }
 
-  List<Value> effects(String type) {
+  List<TraceValue> effects(String type) {
     return effects().stream().filter(effect -> effect.type().equals(type)).toList();
   }
 }

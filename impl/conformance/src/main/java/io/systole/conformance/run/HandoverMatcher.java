@@ -17,7 +17,7 @@ import java.util.Set;
  * <p>Either the value replaces the sender's next value about the same subject, which never arrives.
  * Or it arrives between two values from one sending process, which a connection keeps in order.
  */
-final class Ledger {
+final class HandoverMatcher {
   private final Findings findings;
   private final Map<Subject, List<Sent>> bySubject = new HashMap<>();
   private final Map<Fact, Sent> sent = new HashMap<>();
@@ -38,12 +38,12 @@ final class Ledger {
    * @param kind the name for this kind of value in the text of a problem
    */
   record Subject(String node, String machine, String kind, String key) {
-    Fact is(Value value) {
+    Fact is(TraceValue value) {
       return new Fact(this, value);
     }
   }
 
-  record Fact(Subject subject, Value value) {}
+  record Fact(Subject subject, TraceValue value) {}
 
   /** How a received value is judged. */
   enum Weight {
@@ -57,17 +57,17 @@ final class Ledger {
     UNCHECKED
   }
 
-  private record Sent(Place place, Line.Life life, long seq, Fact fact) {}
+  private record Sent(TracePosition place, TraceLine.Life life, long seq, Fact fact) {}
 
-  private record Received(Place place, Fact fact, Weight weight) {}
+  private record Received(TracePosition place, Fact fact, Weight weight) {}
 
-  private record Connection(Line.Life receiver, String node, String machine) {}
+  private record Connection(TraceLine.Life receiver, String node, String machine) {}
 
-  Ledger(Findings findings) {
+  HandoverMatcher(Findings findings) {
     this.findings = findings;
   }
 
-  void sent(Line line, Fact fact) {
+  void sent(TraceLine line, Fact fact) {
     Sent known = sent.get(fact);
     List<Sent> all = bySubject.computeIfAbsent(fact.subject(), _ -> new ArrayList<>());
     if (known == null) {
@@ -80,13 +80,13 @@ final class Ledger {
   }
 
   /** Records a value that the sender's shell may either send or withhold. */
-  void perhapsSent(Line line, Fact fact) {
+  void perhapsSent(TraceLine line, Fact fact) {
     sent(line, fact);
     withGaps.add(fact.subject());
     notAwaited.add(fact);
   }
 
-  void received(Line line, Fact fact, Weight weight) {
+  void received(TraceLine line, Fact fact, Weight weight) {
     notAwaited.add(fact);
     Subject subject = fact.subject();
     received
@@ -102,7 +102,7 @@ final class Ledger {
     });
   }
 
-  private Set<Received> findReplaced(Line.Life receiver, List<Received> values) {
+  private Set<Received> findReplaced(TraceLine.Life receiver, List<Received> values) {
     Set<Received> reported = new HashSet<>();
     Map<Subject, Integer> next = new HashMap<>();
     for (Received value : values) {
@@ -127,7 +127,7 @@ final class Ledger {
     return reported;
   }
 
-  private void reportReplaced(Line.Life receiver, Received value, Sent original) {
+  private void reportReplaced(TraceLine.Life receiver, Received value, Sent original) {
     value
         .fact()
         .value()
@@ -145,7 +145,8 @@ final class Ledger {
                     how)));
   }
 
-  private void findInserted(Line.Life receiver, List<Received> values, Set<Received> reported) {
+  private void findInserted(
+      TraceLine.Life receiver, List<Received> values, Set<Received> reported) {
     Sent before = null;
     List<Received> unknown = new ArrayList<>();
     for (Received value : values) {
@@ -169,7 +170,7 @@ final class Ledger {
     }
   }
 
-  private void reportInserted(Line.Life receiver, Received value, Sent before, Sent after) {
+  private void reportInserted(TraceLine.Life receiver, Received value, Sent before, Sent after) {
     findings.notAsSent(
         value.place(),
         String.format(

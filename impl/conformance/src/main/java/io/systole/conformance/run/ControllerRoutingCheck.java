@@ -17,23 +17,23 @@ import java.util.stream.Stream;
  * Checks that the traced machines of a controller (its parts) receive the controller's messages and
  * views unchanged, and that the controller has their messages and states.
  */
-final class ControllerParts implements Check {
+final class ControllerRoutingCheck implements Check {
   private static final ImmutableSet<String> PARTS =
       ImmutableSet.of("Election", "Join", "Transition", "Ledger", "Nodes");
 
   private final Findings findings;
 
   /** For each controller, the steps of its machines that precede its next step. */
-  private final Map<Line.Life, List<Line>> pending = new HashMap<>();
+  private final Map<TraceLine.Life, List<TraceLine>> pending = new HashMap<>();
 
-  ControllerParts(Findings findings) {
+  ControllerRoutingCheck(Findings findings) {
     this.findings = findings;
   }
 
   @Override
-  public void read(Line line) {
+  public void read(TraceLine line) {
     if (PARTS.contains(line.machine())) {
-      List<Line> parts =
+      List<TraceLine> parts =
           pending.computeIfAbsent(line.life().of("Controller"), _ -> new ArrayList<>());
       if (!parts.isEmpty() && !cause(parts.getLast()).equals(cause(line))) {
         parts.clear();
@@ -42,29 +42,29 @@ final class ControllerParts implements Check {
         parts.add(line);
       }
     } else if (line.machine().equals("Controller")) {
-      List<Line> parts = pending.remove(line.life());
+      List<TraceLine> parts = pending.remove(line.life());
       if (parts != null && !parts.isEmpty() && isPartOf(parts.getLast(), line)) {
         compare(line, parts);
       }
     }
   }
 
-  private static String cause(Line part) {
+  private static String cause(TraceLine part) {
     return part.fields().at("cause", "what").text();
   }
 
-  private static boolean isPartOf(Line part, Line whole) {
+  private static boolean isPartOf(TraceLine part, TraceLine whole) {
     return cause(part).equals("Controller " + whole.seq());
   }
 
-  private void compare(Line whole, List<Line> parts) {
-    Set<Value> sent = new HashSet<>();
-    for (Value effect : whole.effects("Multicast")) {
-      Value message = effect.at("message");
+  private void compare(TraceLine whole, List<TraceLine> parts) {
+    Set<TraceValue> sent = new HashSet<>();
+    for (TraceValue effect : whole.effects("Multicast")) {
+      TraceValue message = effect.at("message");
       sent.add(message.at(message.type().equals("ElectionSaid") ? "vote" : "message"));
     }
-    Map<String, Line> last = new TreeMap<>();
-    for (Line part : parts) {
+    Map<String, TraceLine> last = new TreeMap<>();
+    for (TraceLine part : parts) {
       last.put(Ascii.toLowerCase(part.machine()), part);
       given(whole, part).ifPresent(event -> same(part, withoutFacts(part), whole, event));
       Stream.concat(
@@ -85,18 +85,19 @@ final class ControllerParts implements Check {
   }
 
   /** A step's arguments, without the CIB facts that {@code Nodes} receives with a view. */
-  private static Value withoutFacts(Line part) {
+  private static TraceValue withoutFacts(TraceLine part) {
     return part.machine().equals("Nodes") ? part.args().only("view") : part.args();
   }
 
   /** The arguments that the step {@code part} should receive from the controller's event. */
-  private static Optional<Value> given(Line whole, Line part) {
-    Value sender = whole.args().at("sender");
-    Value message = whole.args().at("message");
+  private static Optional<TraceValue> given(TraceLine whole, TraceLine part) {
+    TraceValue sender = whole.args().at("sender");
+    TraceValue message = whole.args().at("message");
     return switch (part.action()) {
-      case "VoteDelivered" -> Optional.of(Value.of("sender", sender, "vote", message.at("vote")));
+      case "VoteDelivered" ->
+          Optional.of(TraceValue.of("sender", sender, "vote", message.at("vote")));
       case "MessageDelivered" ->
-          Optional.of(Value.of("sender", sender, "message", message.at("message")));
+          Optional.of(TraceValue.of("sender", sender, "message", message.at("message")));
       // When a daemon times out, the controller stands aside and creates a view itself.
       case "ViewChanged" ->
           Optional.of(whole.args().only("view")).filter(_ -> !whole.action().equals("TimerFired"));
@@ -106,7 +107,7 @@ final class ControllerParts implements Check {
     };
   }
 
-  private void same(Line receiver, Value received, Line sender, Value sent) {
+  private void same(TraceLine receiver, TraceValue received, TraceLine sender, TraceValue sent) {
     received
         .differenceFrom(sent)
         .ifPresent(how ->

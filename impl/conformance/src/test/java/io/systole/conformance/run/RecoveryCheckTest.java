@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Promise 1 in the smallest runs. The traces are those of all executors and of n1's controller. */
-class RecoveriesTest {
+class RecoveryCheckTest {
   private static final String UUID = "10df63bf-a3da-8000-8000-000000000001";
 
   private final List<String> lines = new ArrayList<>(List.of("{}"));

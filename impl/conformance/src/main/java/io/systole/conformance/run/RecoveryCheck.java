@@ -14,7 +14,7 @@ import java.util.Map;
  * that no stop followed. The DC's trace can, because it has all orders of its epochs and all
  * fencings in one sequence. So each controller's trace is replayed on a {@link KnownHolders}.
  */
-final class Recoveries implements Check {
+final class RecoveryCheck implements Check {
   private static final ImmutableSet<String> ACTIONS =
       ImmutableSet.of("ViewChanged", "Connected", "Disconnected", "FenceEnded", "FencingHeard");
   private static final ImmutableSet<String> MESSAGES =
@@ -24,16 +24,16 @@ final class Recoveries implements Check {
   private final Holdings holdings = new Holdings();
 
   /** For each controller, the events and effects that this check replays. */
-  private final Map<Line.Life, List<Entry>> histories = new HashMap<>();
+  private final Map<TraceLine.Life, List<Entry>> histories = new HashMap<>();
 
-  private record Entry(Place place, String kind, Value content) {}
+  private record Entry(TracePosition place, String kind, TraceValue content) {}
 
-  Recoveries(Findings findings) {
+  RecoveryCheck(Findings findings) {
     this.findings = findings;
   }
 
   @Override
-  public void read(Line line) {
+  public void read(TraceLine line) {
     if (line.machine().equals("Executor")) {
       holdings.read(line);
     } else if (line.machine().equals("Controller")) {
@@ -59,11 +59,11 @@ final class Recoveries implements Check {
   }
 
   private static void replay(Entry entry, KnownHolders known) {
-    Value content = entry.content();
-    Value message = content.at("message");
+    TraceValue content = entry.content();
+    TraceValue message = content.at("message");
     switch (entry.kind()) {
       case "ViewChanged" ->
-          known.view(content.at("view", "nodes").items().stream().map(Value::text).toList());
+          known.view(content.at("view", "nodes").items().stream().map(TraceValue::text).toList());
       case "LeaveGroups" -> known.forgetAll();
       case "Connected", "Disconnected" -> {
         if (content.at("service").is("FENCER")) {

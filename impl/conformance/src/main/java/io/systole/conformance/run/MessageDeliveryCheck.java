@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Checks that each message between nodes arrives unchanged and names its true sender. */
-final class Messages implements Check {
+final class MessageDeliveryCheck implements Check {
   /** The {@link Sends} effects. Each has the same content as the receiver's event. */
   private static final ImmutableSet<String> SENDS = ImmutableSet.of("Multicast", "AnnounceEpoch");
 
@@ -27,20 +27,20 @@ final class Messages implements Check {
   /** Includes the machine, because two roles of a node may share an incarnation and so an ID. */
   private record Id(String machine, String text) {}
 
-  private record Copy(Place place, Line.Life life, Value content) {}
+  private record Copy(TracePosition place, TraceLine.Life life, TraceValue content) {}
 
-  Messages(Findings findings) {
+  MessageDeliveryCheck(Findings findings) {
     this.findings = findings;
   }
 
   @Override
-  public void read(Line line) {
+  public void read(TraceLine line) {
     if (!MACHINES.contains(line.machine())) {
       return;
     }
     noteSent(line);
     String id = line.fields().at("cause", "message").text();
-    Value sender = line.args().at("sender");
+    TraceValue sender = line.args().at("sender");
     if (!id.isEmpty()) {
       Copy copy = new Copy(line.place(), line.life(), line.args().without("sender"));
       received.add(Map.entry(new Id(line.machine(), id), copy));
@@ -53,13 +53,14 @@ final class Messages implements Check {
     }
   }
 
-  private void noteSent(Line line) {
-    List<Value> ids = line.fields().at("sends").items();
+  private void noteSent(TraceLine line) {
+    List<TraceValue> ids = line.fields().at("sends").items();
     if (ids.isEmpty()) {
       return;
     }
     machinesWithIds.add(line.machine());
-    List<Value> messages = line.effects().stream().filter(e -> SENDS.contains(e.type())).toList();
+    List<TraceValue> messages =
+        line.effects().stream().filter(e -> SENDS.contains(e.type())).toList();
     if (messages.size() != ids.size()) {
       findings.notAsSent(
           line.place(),

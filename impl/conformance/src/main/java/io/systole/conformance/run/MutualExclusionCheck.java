@@ -14,31 +14,31 @@ import java.util.Map;
  *
  * <p>A trace has no timestamps, but the transitions of one epoch are sequential. A node that
  * accepts an order has held its resources during all earlier transitions of that epoch. This check
- * needs only the executors' traces. {@link Recoveries} checks the promise between epochs.
+ * needs only the executors' traces. {@link RecoveryCheck} checks the promise between epochs.
  */
-final class SingleRuns implements Check {
+final class MutualExclusionCheck implements Check {
   private static final int PROMISE = 1;
   private static final long BEFORE_THE_EPOCH = -1;
   private static final ImmutableSet<Task> STARTS = ImmutableSet.of(Task.START, Task.MIGRATE_FROM);
   private static final ImmutableSet<Task> STOPS = ImmutableSet.of(Task.STOP, Task.MIGRATE_TO);
 
   private final Findings findings;
-  private final Map<Line.Life, Map<String, Holding>> held = new HashMap<>();
-  private final Map<Value, Value> epochsOfStarts = new HashMap<>();
+  private final Map<TraceLine.Life, Map<String, Holding>> held = new HashMap<>();
+  private final Map<TraceValue, TraceValue> epochsOfStarts = new HashMap<>();
 
   /** All holdings, by epoch and resource. */
   private final Map<List<Object>, List<Holding>> holdings = new HashMap<>();
 
   /** A node holds a resource in the transitions {@code first} to {@code last} of an epoch. */
   private static final class Holding {
-    final Place start;
+    final TracePosition start;
     final String node;
     final String resource;
-    final Value epoch;
+    final TraceValue epoch;
     final long first;
     long last;
 
-    Holding(Place start, String node, String resource, Value epoch, long first) {
+    Holding(TracePosition start, String node, String resource, TraceValue epoch, long first) {
       this.start = start;
       this.node = node;
       this.resource = resource;
@@ -48,12 +48,12 @@ final class SingleRuns implements Check {
     }
   }
 
-  SingleRuns(Findings findings) {
+  MutualExclusionCheck(Findings findings) {
     this.findings = findings;
   }
 
   @Override
-  public void read(Line line) {
+  public void read(TraceLine line) {
     if (!line.machine().equals("Executor")) {
       return;
     }
@@ -65,10 +65,11 @@ final class SingleRuns implements Check {
     line.effects("TellForgotten").forEach(gone -> resources.remove(gone.at("resource").text()));
   }
 
-  private void order(Line line, Map<String, Holding> resources) {
-    Value order = line.args().at("order");
+  private void order(TraceLine line, Map<String, Holding> resources) {
+    TraceValue order = line.args().at("order");
     // A DC that has lost its disk may open an epoch again, under another UUID.
-    Value epoch = Value.of("epoch", line.args().at("epoch"), "dc", order.at("key", "uuid"));
+    TraceValue epoch =
+        TraceValue.of("epoch", line.args().at("epoch"), "dc", order.at("key", "uuid"));
     resources.replaceAll((resource, old) ->
         old.epoch.equals(epoch)
             ? old
@@ -83,16 +84,16 @@ final class SingleRuns implements Check {
     }
   }
 
-  private static boolean mayRunOnce(Value order) {
+  private static boolean mayRunOnce(TraceValue order) {
     return !order.at("parameters", "CRM_meta_clone").isThere()
         && !order.at("agent", "standard").is("stonith");
   }
 
-  private void result(Line line, Value entry, Map<String, Holding> resources) {
-    Value key = entry.at("order", "key");
+  private void result(TraceLine line, TraceValue entry, Map<String, Holding> resources) {
+    TraceValue key = entry.at("order", "key");
     String resource = entry.at("order", "resource").text();
     Task operation = Task.of(entry.at("order", "operation", "name").text());
-    Value epoch = epochsOfStarts.get(key);
+    TraceValue epoch = epochsOfStarts.get(key);
     if (STOPS.contains(operation) || !Orders.hasEndedWell(entry)) {
       resources.remove(resource);
     } else if (epoch != null && STARTS.contains(operation)) {

@@ -5,9 +5,9 @@ package io.systole.conformance.run;
  *
  * @param line the line number, counted from 1
  */
-record Place(String file, long line) {
+record TracePosition(String file, long line) {
   /** Names this line for a problem reported at {@code other}, with the file if it differs. */
-  String from(Place other) {
+  String from(TracePosition other) {
     return "line " + line + (file.equals(other.file) ? "" : " of " + file);
   }
 }

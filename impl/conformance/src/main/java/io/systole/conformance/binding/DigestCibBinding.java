@@ -17,7 +17,7 @@ import java.util.function.Function;
  * The binding for replicas whose CIBs are known only by digest. The specification does not define
  * edits, so a change's result is taken from the step. The rest of the step is checked.
  */
-public final class OpaqueChanges implements Binding<CibState, CibEvent, CibEffect> {
+public final class DigestCibBinding implements Binding<CibState, CibEvent, CibEffect> {
 
   /**
    * The result of a change to a CIB.
@@ -35,8 +35,8 @@ public final class OpaqueChanges implements Binding<CibState, CibEvent, CibEffec
   private final Judge judge;
 
   /** Both functions return a configuration's digest, given a CIB or the digest of a CIB. */
-  public OpaqueChanges(
-      Names names, Function<Cib, String> ofCib, Function<Digest, String> ofDigest) {
+  public DigestCibBinding(
+      NodeNumbering names, Function<Cib, String> ofCib, Function<Digest, String> ofDigest) {
     this(
         names,
         ofCib,
@@ -45,8 +45,11 @@ public final class OpaqueChanges implements Binding<CibState, CibEvent, CibEffec
   }
 
   /** For replicas with complete CIBs: {@code judge} computes each change's result itself. */
-  public OpaqueChanges(
-      Names names, Function<Cib, String> ofCib, Function<Digest, String> ofDigest, Judge judge) {
+  public DigestCibBinding(
+      NodeNumbering names,
+      Function<Cib, String> ofCib,
+      Function<Digest, String> ofDigest,
+      Judge judge) {
     this.binding = new CibBinding(names, new Contents(ofCib, ofDigest));
     this.judge = judge;
   }

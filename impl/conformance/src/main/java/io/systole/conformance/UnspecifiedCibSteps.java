@@ -11,14 +11,14 @@ import java.util.stream.Stream;
  * Recognises the steps of a replica that {@code spec/leadership} covers instead of {@code
  * spec/cib}: the choice among branched histories, and a term of survivors without quorum.
  */
-final class UnspecifiedRounds {
+final class UnspecifiedCibSteps {
 
-  private UnspecifiedRounds() {}
+  private UnspecifiedCibSteps() {}
 
   static boolean has(Trace.TracedStep step) {
     return Stream.of(step.pre(), step.post())
         .map(CibState.class::cast)
-        .anyMatch(UnspecifiedRounds::isInSuchARound);
+        .anyMatch(UnspecifiedCibSteps::isInSuchARound);
   }
 
   private static boolean isInSuchARound(CibState state) {

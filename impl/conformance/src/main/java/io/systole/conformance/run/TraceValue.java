@@ -20,41 +20,41 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A JSON value of a trace. A part that is missing or has another type reads as empty. */
-record Value(Json json) {
+record TraceValue(Json json) {
   private static final int SHOWN_CHARACTERS = 60;
   private static final int CONTEXT_CHARACTERS = 30;
 
-  /** Builds an object from pairs of a name and a {@link Value}, boolean, number or text. */
-  static Value of(Object... namesAndValues) {
+  /** Builds an object from pairs of a name and a {@link TraceValue}, boolean, number or text. */
+  static TraceValue of(Object... namesAndValues) {
     ImmutableMap.Builder<String, Json> members = ImmutableMap.builder();
     for (int i = 0; i < namesAndValues.length; i += 2) {
       members.put(
           (String) namesAndValues[i],
           switch (namesAndValues[i + 1]) {
-            case Value value -> value.json();
+            case TraceValue value -> value.json();
             case Boolean truth -> new Json.Truth(truth);
             case Number number -> new Json.Decimal(number.toString());
             case Object other -> new Json.Text(other.toString());
           });
     }
-    return new Value(new Json.Members(members.buildOrThrow()));
+    return new TraceValue(new Json.Members(members.buildOrThrow()));
   }
 
-  Value at(String... path) {
+  TraceValue at(String... path) {
     Json part = json;
     for (String name : path) {
       part = part instanceof Json.Members members ? members.get(name) : Json.MISSING;
     }
-    return new Value(part);
+    return new TraceValue(part);
   }
 
   /** A copy of this object with only the named members, in the given order. */
-  Value only(String... names) {
-    return new Value(new Json.Members(Maps.toMap(List.of(names), name -> at(name).json())));
+  TraceValue only(String... names) {
+    return new TraceValue(new Json.Members(Maps.toMap(List.of(names), name -> at(name).json())));
   }
 
-  Value without(String name) {
-    return new Value(
+  TraceValue without(String name) {
+    return new TraceValue(
         new Json.Members(ImmutableMap.copyOf(Maps.filterKeys(members(), n -> !n.equals(name)))));
   }
 
@@ -62,16 +62,16 @@ record Value(Json json) {
     return json instanceof Json.Members(var members) ? members : ImmutableMap.of();
   }
 
-  List<Value> items() {
+  List<TraceValue> items() {
     return json instanceof Json.Items(var items)
-        ? items.stream().map(Value::new).toList()
+        ? items.stream().map(TraceValue::new).toList()
         : List.of();
   }
 
   /** The values of a map, which a trace writes as an object or as an array of pairs. */
-  List<Value> mapValues() {
+  List<TraceValue> mapValues() {
     return Stream.concat(
-            members().values().stream().map(Value::new),
+            members().values().stream().map(TraceValue::new),
             items().stream().flatMap(pair -> pair.items().stream().skip(1)))
         .toList();
   }
@@ -121,11 +121,11 @@ record Value(Json json) {
    * Describes the first difference from the value that was sent. A message field that only one side
    * has is ignored, since sender and receiver may run different versions.
    */
-  Optional<String> differenceFrom(Value sent) {
+  Optional<String> differenceFrom(TraceValue sent) {
     return json.equals(sent.json) ? Optional.empty() : difference("", sent, this);
   }
 
-  private static Optional<String> difference(String path, Value sent, Value got) {
+  private static Optional<String> difference(String path, TraceValue sent, TraceValue got) {
     if (sent.equals(got)) {
       return Optional.empty();
     }
@@ -138,8 +138,8 @@ record Value(Json json) {
           .flatMap(name -> difference(path + "." + name, sent.at(name), got.at(name)).stream())
           .findFirst();
     }
-    List<Value> before = sent.items();
-    List<Value> after = got.items();
+    List<TraceValue> before = sent.items();
+    List<TraceValue> after = got.items();
     if (!before.isEmpty() && before.size() == after.size()) {
       return IntStream.range(0, before.size())
           .boxed()

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The suite with the real specification, and with programs that answer from the example. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class SuiteTest {
+class SuiteRunnerTest {
   private static final String REPLAY =
       "while read -r question && read -r answer <&3; do printf '%s\\n' \"$answer\"; done 3<\"$0\"";
 
@@ -76,7 +76,7 @@ class SuiteTest {
     IOException failure =
         assertThrows(
             IOException.class,
-            () -> Suite.run(specifications, Protocol.ELECTION, List.of("sh", "-c", program)));
+            () -> SuiteRunner.run(specifications, Protocol.ELECTION, List.of("sh", "-c", program)));
     assertTrue(String.valueOf(failure.getMessage()).contains(reason), failure::getMessage);
   }
 
@@ -87,7 +87,8 @@ class SuiteTest {
     IOException failure =
         assertThrows(
             IOException.class,
-            () -> Suite.run(specifications, Protocol.ELECTION, wrapper, Duration.ofSeconds(1)));
+            () ->
+                SuiteRunner.run(specifications, Protocol.ELECTION, wrapper, Duration.ofSeconds(1)));
     assertEquals("it has ended, or has not written a line within 1 s", failure.getMessage());
   }
 
@@ -98,7 +99,7 @@ class SuiteTest {
 
   private SpecCheck.Report replay(Path folder, List<String> answers) throws IOException {
     Path file = Files.write(folder.resolve("answers"), answers);
-    return Suite.run(
+    return SuiteRunner.run(
         specifications, Protocol.ELECTION, List.of("sh", "-c", REPLAY, file.toString()));
   }
 }

@@ -18,20 +18,20 @@ import java.util.stream.IntStream;
  *
  * @param first the number of the least name, by default 1
  */
-public record Names(ImmutableList<NodeName> nodes, long first) {
+public record NodeNumbering(ImmutableList<NodeName> nodes, long first) {
 
   /** A first node number above all counters, and below the limit of {@code LargeNumbers}. */
   private static final long RECOGNISABLE = 987_654_001;
 
   private static final Pattern NUMBER = Pattern.compile("\\b\\d{9}\\b");
 
-  public Names(ImmutableList<NodeName> nodes) {
+  public NodeNumbering(ImmutableList<NodeName> nodes) {
     this(nodes, 1);
   }
 
   /** Numbers the nodes so that {@link #named} can distinguish them from other numbers. */
-  public static Names recognisable(ImmutableSortedSet<NodeName> nodes) {
-    return new Names(nodes.asList(), RECOGNISABLE);
+  public static NodeNumbering recognisable(ImmutableSortedSet<NodeName> nodes) {
+    return new NodeNumbering(nodes.asList(), RECOGNISABLE);
   }
 
   /** Replaces each node number from {@code recognisable} in the text by the node's name. */
@@ -47,16 +47,16 @@ public record Names(ImmutableList<NodeName> nodes, long first) {
   }
 
   /** Creates {@code count} nodes named {@code n1}, {@code n2}, and so on. */
-  public static Names count(int count) {
-    return new Names(
+  public static NodeNumbering count(int count) {
+    return new NodeNumbering(
         IntStream.rangeClosed(1, count)
             .mapToObj(i -> new NodeName("n" + i))
             .collect(ImmutableList.toImmutableList()));
   }
 
   /** Numbers the given nodes from 1. */
-  public static Names of(ImmutableSortedSet<NodeName> nodes) {
-    return new Names(nodes.asList());
+  public static NodeNumbering of(ImmutableSortedSet<NodeName> nodes) {
+    return new NodeNumbering(nodes.asList());
   }
 
   public ImmutableSortedSet<NodeName> all() {
