@@ -3,10 +3,10 @@ package io.systole.protocol.attributes;
 import io.systole.kernel.NodeName;
 import java.util.Optional;
 
-/** A change that a client wants; what comes of it depends on what it meets in agreed order. */
+/** A change that a client requests. Its result depends on the value at its delivery. */
 public sealed interface AttributeEdit {
 
-  /** Make the value {@code text}. */
+  /** Sets the value to {@code text}. */
   record SetValue(AttributeKey key, String text, Publication publication) implements AttributeEdit {
 
     public SetValue(AttributeKey key, String text) {
@@ -21,11 +21,11 @@ public sealed interface AttributeEdit {
     }
   }
 
-  /** Add to the number that the value is; what is no number counts as 0. */
+  /** Adds to a numeric value. A value that is not a number counts as 0. */
   record AddToValue(AttributeKey key, long amount, Publication publication)
       implements AttributeEdit {
 
-    /** Scores end here ({@code INFINITY}); so do sums. */
+    /** The greatest score ({@code INFINITY}), and so the limit of amounts and sums. */
     public static final long MAX_AMOUNT = 1_000_000;
 
     public AddToValue(AttributeKey key, long amount) {
@@ -40,14 +40,13 @@ public sealed interface AttributeEdit {
     }
   }
 
-  /** Delete the attribute. */
   record DeleteValue(AttributeKey key) implements AttributeEdit {}
 
   /** Delete all attributes of a node. */
   record PurgeNode(NodeName node) implements AttributeEdit {}
 
   /**
-   * The edit that a client's words mean.
+   * Parses a client's request.
    *
    * @param value absent to delete; {@code value++} and {@code value+=N} add, anything else is set
    */
@@ -55,7 +54,7 @@ public sealed interface AttributeEdit {
     return parse(key, value, Publication.UNSAID);
   }
 
-  /** The same, with when it goes into the CIB. */
+  /** Parses a client's request, with the settings for writing the value to the CIB. */
   static AttributeEdit parse(AttributeKey key, Optional<String> value, Publication publication) {
     if (value.isEmpty()) {
       return new DeleteValue(key);

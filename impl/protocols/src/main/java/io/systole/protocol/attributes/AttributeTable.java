@@ -13,14 +13,14 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
- * The attributes and which changes are in them. Tables of any nodes can be merged in any order, any
- * number of times, with the same result.
+ * The node attributes, and the changes that have been applied to them. Tables of any nodes can be
+ * merged in any order, any number of times, with the same result.
  *
- * @param values with the deletions that are not forgotten yet
- * @param marks for each node how many of its changes have been applied
- * @param boots to which boot of a node its values belong; unknown for remote nodes
- * @param forgotten the most writes of a deletion that was dropped. A new value has more, and so
- *     outweighs that deletion on a node that still has it.
+ * @param values the attributes, including deleted ones that are still remembered
+ * @param marks for each node, how many of its changes have been applied
+ * @param boots for each node, the boot that its values belong to; unknown for remote nodes
+ * @param forgotten the highest write count of any forgotten deletion. A new value starts above this
+ *     count, and so wins against that deletion on a node that still has it.
  */
 public record AttributeTable(
     ImmutableSortedMap<AttributeKey, AttributeValue> values,
@@ -28,7 +28,7 @@ public record AttributeTable(
     ImmutableSortedMap<NodeName, Boot> boots,
     @OmittedIfEmpty long forgotten) {
 
-  /** With so many attributes, deleted ones included, only the controller may add one. */
+  /** At this many attributes, including deleted ones, only the controller may add more. */
   public static final int MAX_VALUES = 20_000;
 
   public static final AttributeTable EMPTY =
@@ -49,7 +49,7 @@ public record AttributeTable(
     return texts.buildOrThrow();
   }
 
-  /** When the last change of an attribute goes into the CIB. */
+  /** Whether and when the last change of an attribute is written to the CIB. */
   public Publication publication(AttributeKey key) {
     return Optional.ofNullable(values.get(key))
         .map(AttributeValue::publication)
@@ -81,14 +81,14 @@ public record AttributeTable(
     return ImmutableSortedMap.copyOfSorted(Maps.filterValues(values, v -> v.text().isEmpty()));
   }
 
-  /** The attributes whose deletion is remembered, unless their node was purged and is away. */
+  /** The remembered deletions, except for nodes that were purged and have not returned. */
   public ImmutableList<AttributeKey> deletedKeys() {
     return deleted().keySet().stream()
         .filter(key -> boot(key.node()).filter(Boot::purged).isEmpty())
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** Drops those of the deletions that are still the last write. Spec: Attributes!Forgotten. */
+  /** Forgets each given deletion that is still the last write. Spec: Attributes!Forgotten. */
   AttributeTable forgetting(Map<AttributeKey, AttributeValue> deleted) {
     SortedMap<AttributeKey, AttributeValue> kept = new TreeMap<>(values);
     long most = forgotten;
@@ -101,8 +101,8 @@ public record AttributeTable(
   }
 
   /**
-   * An attribute stays private after its deletion, as in Pacemaker. The edit carries that, so that
-   * older versions apply the same.
+   * Marks an edit as private if its attribute is private, even after a deletion, as in Pacemaker.
+   * The edit carries the flag so that older versions get the same result.
    */
   AttributeEdit withPrivacy(AttributeEdit edit) {
     Publication hidden = new Publication(true, Optional.empty());
@@ -128,12 +128,12 @@ public record AttributeTable(
         Math.max(forgotten, other.forgotten));
   }
 
-  /** This table with a change counted as applied, whatever came of it. */
+  /** Returns this table with a change counted as applied, whatever its result was. */
   AttributeTable marked(NodeName node, ChangeMark mark) {
     return new AttributeTable(values, SortedCollections.with(marks, node, mark), boots, forgotten);
   }
 
-  /** Whether {@code edit} would make more values than are kept. */
+  /** Whether {@code edit} would add an attribute beyond the limit. */
   boolean isFullFor(AttributeEdit edit) {
     return values.size() >= MAX_VALUES
         && switch (edit) {
@@ -143,10 +143,7 @@ public record AttributeTable(
         };
   }
 
-  /**
-   * This table after {@code edit}, by a client of {@code writer}. The change is {@link #marked}
-   * before.
-   */
+  /** Applies an edit by a client of {@code writer}. Call {@link #marked} first. */
   AttributeTable edited(AttributeEdit edit, NodeName writer) {
     return switch (edit) {
       case AttributeEdit.SetValue set ->
@@ -167,7 +164,7 @@ public record AttributeTable(
     };
   }
 
-  /** The values that are not the same here as in {@code before}. */
+  /** The attributes whose value or publication differs from {@code before}. */
   ImmutableSortedMap<AttributeKey, Optional<String>> changesSince(AttributeTable before) {
     ImmutableSortedMap.Builder<AttributeKey, Optional<String>> changes =
         ImmutableSortedMap.naturalOrder();

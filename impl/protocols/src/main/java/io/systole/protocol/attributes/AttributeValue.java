@@ -9,10 +9,10 @@ import java.util.Optional;
 /**
  * The value of an attribute, or a record of its deletion.
  *
- * @param text absent for one that was deleted; it is remembered so that an older value on another
- *     node does not come back
- * @param writes how many changes led to this
- * @param writer the node whose client made the last of them
+ * @param text absent after a deletion, which is remembered so that an older value on another node
+ *     does not come back
+ * @param writes the number of changes that led to this value
+ * @param writer the node whose client made the last change
  * @param origin absent for a deletion, and for a value that an older version has passed on
  */
 public record AttributeValue(
@@ -26,7 +26,7 @@ public record AttributeValue(
   /** Longest value of an attribute. */
   public static final int MAX_TEXT = 4096;
 
-  /** Of two values that arose on two sides of a partition the one with more writes wins. */
+  /** When a partition heals, the value with more writes wins. */
   private static final Comparator<AttributeValue> ORDER =
       Comparator.comparingLong(AttributeValue::writes)
           .thenComparing(AttributeValue::writer)

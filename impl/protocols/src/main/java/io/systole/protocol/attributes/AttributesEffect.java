@@ -6,13 +6,13 @@ import java.util.Optional;
 /** The commands of an attribute manager to its shell. */
 public sealed interface AttributesEffect {
 
-  /** Send to all members, this one included. */
+  /** Sends a message to all members, including this node. */
   record Multicast(AttributesMessage message) implements AttributesEffect, Sends {}
 
   /**
-   * Answer the client that made the request {@code handle}.
+   * Answers the client that made the request {@code handle}.
    *
-   * @param refusal why the change was not made, if it was not
+   * @param refusal why the change was refused; empty on success
    */
   record ReplyToClient(long handle, Optional<AttributesRefusal> refusal)
       implements AttributesEffect {}

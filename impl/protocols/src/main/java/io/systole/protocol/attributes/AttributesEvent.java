@@ -6,14 +6,14 @@ import io.systole.kernel.View;
 /** The inputs of an attribute manager. */
 public sealed interface AttributesEvent {
 
-  /** The engine gave a view of the group {@code attributes}. */
+  /** The engine reports a new view of the group {@code attributes}. */
   record ViewChanged(View view) implements AttributesEvent {}
 
   /**
-   * A client of this node wants a change.
+   * A client of this node requests a change.
    *
-   * @param handle by which the client is answered, unique on this node
-   * @param essential whether it is the controller's, which no limit may refuse
+   * @param handle identifies the request in the answer; unique on this node
+   * @param essential whether the client is the controller, which may exceed the usual limits
    */
   record ChangeRequested(long handle, AttributeEdit edit, boolean essential)
       implements AttributesEvent {
@@ -23,9 +23,9 @@ public sealed interface AttributesEvent {
     }
   }
 
-  /** The deletions are to be forgotten; see {@link Sweeps#isDue}. */
+  /** Asks for a sweep, which forgets old deletions; see {@link Sweeps#isDue}. */
   record SweepRequested() implements AttributesEvent {}
 
-  /** A message arrived in agreed order, maybe one's own. */
+  /** A message arrived in agreed order, possibly from this node. */
   record MessageDelivered(NodeName sender, AttributesMessage message) implements AttributesEvent {}
 }

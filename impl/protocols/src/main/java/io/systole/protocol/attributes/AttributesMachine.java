@@ -22,16 +22,16 @@ import io.systole.protocol.attributes.AttributesState.Gathering;
 import java.util.Optional;
 
 /**
- * One attribute manager.
+ * The state machine of one node's attribute manager.
  *
- * <p>A view begins with a snapshot by each member; all merge them and have the same values. From
- * then on each change is applied where it is delivered, in agreed order, so they stay the same. A
- * change of a client is applied once, however many views it takes to be delivered.
+ * <p>At the start of a view each member sends a snapshot. All members merge the snapshots and so
+ * have the same values. Afterwards each member applies each change on delivery, in agreed order. A
+ * client's change is applied once, however many views its delivery takes.
  *
- * <p>Promised: members of a view that have received the same messages have the same values; a
- * change that was answered is in them as long as one node lives that has applied it; within a
- * partition an increment counts once; a member has no values of an earlier boot. The specification
- * is in {@code spec/attributes}.
+ * <p>Guarantees: members of a view that have received the same messages have the same values; an
+ * acknowledged change survives as long as a node that applied it lives; within a partition an
+ * increment counts once; a member has no values of an earlier boot. The specification is in {@code
+ * spec/attributes}.
  */
 public final class AttributesMachine
     implements Machine<AttributesState, AttributesEvent, AttributesEffect> {
@@ -164,9 +164,9 @@ public final class AttributesMachine
   }
 
   /**
-   * An incarnation is random. If the peers have a greater one of an earlier process, they refuse
-   * all changes. So this process takes a greater one. The step is random too, since an absent node
-   * may know a process that has overtaken the same incarnation. Spec: Attributes!Overtaking.
+   * Raises this process's random incarnation above that of an earlier process. Otherwise the peers
+   * would refuse all its changes. The increment is random too, since an absent node may know a
+   * process that has overtaken the same incarnation. Spec: Attributes!Overtaking.
    */
   private static AttributesState overtaking(AttributesState state) {
     ImmutableSortedMap.Builder<Long, ChangeRequested> pending = ImmutableSortedMap.naturalOrder();
@@ -199,8 +199,8 @@ public final class AttributesMachine
   }
 
   /**
-   * A member is back already, so what is set after its purge belongs to its present boot. Spec:
-   * Attributes!EditedInView.
+   * Applies an edit. A purge does not mark a member's boot as purged: the member is already back,
+   * so later values belong to its current boot. Spec: Attributes!EditedInView.
    */
   private static AttributeTable edited(AttributesState state, AttributeEdit edit, NodeName writer) {
     AttributeTable table = state.table().edited(edit, writer);
@@ -210,7 +210,7 @@ public final class AttributesMachine
         : table;
   }
 
-  /** Own changes that are in the table are pending no more. */
+  /** Removes this node's pending changes that the table already contains. */
   private static AttributesState answer(AttributesState state) {
     ChangeMark mark = state.table().mark(state.self());
     return mark.incarnation() == state.incarnation()

@@ -6,20 +6,20 @@ import io.systole.kernel.ViewId;
 public sealed interface AttributesMessage {
 
   /**
-   * The sender's client wants a change.
+   * A change that a client of the sender has requested.
    *
-   * @param mark which of the sender's changes it is
+   * @param mark the position of the change among the sender's changes
    */
   record Change(ChangeMark mark, AttributeEdit edit) implements AttributesMessage {}
 
   /**
    * The sender's table at the beginning of a view.
    *
-   * @param view the one that is meant: a late snapshot for another view is none for this one
+   * @param view the view that the snapshot is for; in any other view the snapshot is refused
    */
   record Snapshot(ViewId view, AttributeTable table) implements AttributesMessage {}
 
-  /** All members are to confirm the deletions that they have received so far. */
+  /** Asks all members to confirm the deletions that they have received so far. */
   record Sweep(ViewId view) implements AttributesMessage {}
 
   /** The sender has received the sweep, and so all deletions before it. */

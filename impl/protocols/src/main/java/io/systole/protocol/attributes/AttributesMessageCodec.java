@@ -34,7 +34,7 @@ public final class AttributesMessageCodec {
   /**
    * Reads a message.
    *
-   * @throws IllegalArgumentException if it is none, with what is wrong with it
+   * @throws IllegalArgumentException if the element is not a valid message
    */
   public static AttributesMessage decode(Element element) {
     return switch (element.name()) {

@@ -10,10 +10,10 @@ public enum AttributesRefusal implements Refusal {
   TOO_MANY_ATTRIBUTES,
   /** The sender is not in the view. */
   NOT_A_MEMBER,
-  /** The snapshot is of another view, or the second of its sender. */
+  /** The snapshot belongs to another view, or its sender has already sent a snapshot. */
   STALE_SNAPSHOT,
-  /** The sweep or its confirmation is of another view, or a second sweep at the same time. */
+  /** The sweep or confirmation belongs to another view, or a sweep is already running. */
   STALE_SWEEP,
-  /** The change was already applied, or an earlier one is missing. The sender then repeats both. */
+  /** The change was already applied, or follows a lost change that the sender will repeat. */
   OUT_OF_TURN
 }

@@ -14,13 +14,11 @@ import java.util.Optional;
 /**
  * The state of one attribute manager.
  *
- * @param self this node
- * @param incarnation of this process; it is raised above those before it when a view begins
- * @param gathering how the present view begins
- * @param table the attributes
- * @param pending this node's changes that are not in the table, by their sequence
- * @param sequence of the last change that this process sent
- * @param sweep of this view, until all members have confirmed it
+ * @param incarnation identifies this process; raised above earlier processes when a view begins
+ * @param gathering the exchange of snapshots at the start of the current view
+ * @param pending this node's changes that are not in the table yet, by sequence number
+ * @param sequence the sequence number of the last change that this process sent
+ * @param sweep the running sweep, until all members have confirmed it
  */
 @RecordBuilder
 public record AttributesState(
@@ -33,20 +31,20 @@ public record AttributesState(
     @OmittedIfEmpty Optional<Sweeping> sweep)
     implements AttributesStateBuilder.With {
 
-  /** More changes of one node at once are refused. */
+  /** The most changes of one node that may be pending. Further changes are refused. */
   public static final int MAX_PENDING = 8192;
 
-  /** So many of them are kept free for the controller. */
+  /** The number of places for pending changes that only the controller may use. */
   public static final int RESERVED = 4096;
 
   /**
-   * The beginning of a view, until all snapshots have arrived. Changes wait for it, so that all
-   * apply them to the same values.
+   * The exchange of snapshots at the start of a view. Changes wait until it ends, so that all
+   * members apply them to the same values.
    *
-   * @param view absent before the first
-   * @param awaited whose snapshot has not arrived
-   * @param snapshots those that have arrived, until all have
-   * @param waiting changes that have arrived meanwhile, in agreed order
+   * @param view absent before the first view
+   * @param awaited the members whose snapshot has not arrived
+   * @param snapshots the snapshots received so far; cleared when all have arrived
+   * @param waiting the changes that have arrived meanwhile, in agreed order
    */
   public record Gathering(
       Optional<View> view,
@@ -77,7 +75,6 @@ public record AttributesState(
       ImmutableSortedSet<NodeName> awaited,
       ImmutableSortedMap<AttributeKey, AttributeValue> deleted) {}
 
-  /** A change and who sent it. */
   public record Arrived(NodeName sender, AttributesMessage.Change change) {}
 
   /**
@@ -96,7 +93,7 @@ public record AttributesState(
         Optional.empty());
   }
 
-  /** Whether the values are those of all members of the view. */
+  /** Whether this node has merged the snapshots of all members of the view. */
   public boolean isSynchronised() {
     return gathering.view().isPresent() && gathering.awaited().isEmpty();
   }

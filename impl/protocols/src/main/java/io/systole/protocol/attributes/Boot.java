@@ -14,7 +14,7 @@ public record Boot(String id, boolean purged) {
   private static final Comparator<Boot> ORDER =
       Comparator.comparing(Boot::id).thenComparing(Boot::purged);
 
-  /** Ids have no order in time. A wrong choice holds only until the node is a member again. */
+  /** Picks arbitrarily, as ids have no order in time. The node's return corrects the pick. */
   Boot merge(Boot other) {
     return ORDER.compare(this, other) >= 0 ? this : other;
   }

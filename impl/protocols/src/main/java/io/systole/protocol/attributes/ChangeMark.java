@@ -5,12 +5,12 @@ import java.util.Comparator;
 /**
  * How many of a node's changes have been applied: all up to {@code sequence} of this incarnation.
  *
- * @param incarnation of the process that sent them; a later process has a greater one
- * @param sequence from 1
+ * @param incarnation identifies the sending process; a later process has a greater number
+ * @param sequence the number of the change, starting at 1
  */
 public record ChangeMark(long incarnation, long sequence) implements Comparable<ChangeMark> {
 
-  /** Before any change. */
+  /** The mark of a node whose first change has not been applied yet. */
   static final ChangeMark NONE = new ChangeMark(Long.MIN_VALUE, 0);
 
   private static final Comparator<ChangeMark> ORDER =
@@ -22,8 +22,8 @@ public record ChangeMark(long incarnation, long sequence) implements Comparable<
   }
 
   /**
-   * Whether {@code change} is the next to be applied. One that leaves a gap is not: the missing
-   * changes were lost with a view, and the sender repeats them all in the next.
+   * Whether {@code change} is the next to be applied. A gap means that changes were lost at a view
+   * change; the sender repeats all its pending changes in the next view.
    */
   boolean isFollowedBy(ChangeMark change) {
     return change.incarnation == incarnation

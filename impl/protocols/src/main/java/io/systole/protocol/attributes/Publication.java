@@ -5,15 +5,15 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Whether and when the changes of an attribute go into the CIB.
+ * Whether and when the changes of an attribute are written to the CIB.
  *
- * @param isPrivate whether they never do
- * @param delayMillis how long they are gathered first (dampening); empty if no client has set it
+ * @param isPrivate whether the attribute is never written to the CIB
+ * @param delayMillis how long changes are collected first (dampening); empty if no client set it
  */
 public record Publication(boolean isPrivate, Optional<Long> delayMillis)
     implements Comparable<Publication> {
 
-  /** At once for a new attribute, and as before for one that has a value. */
+  /** No setting: a new attribute is written at once, an existing one keeps its settings. */
   public static final Publication UNSAID = new Publication(false, Optional.empty());
 
   private static final Comparator<Publication> ORDER =
@@ -26,9 +26,9 @@ public record Publication(boolean isPrivate, Optional<Long> delayMillis)
   }
 
   /**
-   * Reads what {@link #write} has added to a message.
+   * Reads the settings that {@link #write} has added to a message.
    *
-   * @throws IllegalArgumentException if the delay is no number
+   * @throws IllegalArgumentException if the delay is not a number
    */
   public static Publication of(Element message) {
     return new Publication(
@@ -36,7 +36,7 @@ public record Publication(boolean isPrivate, Optional<Long> delayMillis)
         message.attribute("delay").map(Long::valueOf));
   }
 
-  /** Adds attributes only, which versions that do not know them pass over. */
+  /** Adds the settings to a message as XML attributes, which older versions ignore. */
   public Element.Builder write(Element.Builder message) {
     if (isPrivate) {
       message.attribute("private", "true");
@@ -44,9 +44,7 @@ public record Publication(boolean isPrivate, Optional<Long> delayMillis)
     return message.attribute("delay", delayMillis.map(String::valueOf));
   }
 
-  /**
-   * Returns the settings that result when this is requested for an attribute that had {@code old}.
-   */
+  /** Combines these requested settings with the attribute's previous settings. */
   Publication after(Publication old) {
     return new Publication(isPrivate || old.isPrivate, delayMillis.or(old::delayMillis));
   }

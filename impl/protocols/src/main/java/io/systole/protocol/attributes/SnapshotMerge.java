@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Makes the table with which a view begins.
+ * Merges the members' snapshots into the table with which a view begins.
  *
  * <p>A node may be back from a reboot before a DC has purged its attributes. It may also have set
- * some while it was alone, which the deletions of an earlier purge would outweigh. So what a table
- * has of another boot of a node is left out. Source: decision 36.
+ * attributes while it was alone, and the deletions of an earlier purge would win against them. So
+ * values from another boot of a node are left out. Source: decision 36.
  *
- * <p>A node may also have missed a deletion that the others have forgotten since. That value is
- * left out too.
+ * <p>A node may also have missed a deletion that the other nodes have since forgotten. The deleted
+ * value is left out too.
  */
 final class SnapshotMerge {
 
@@ -26,7 +26,7 @@ final class SnapshotMerge {
     AttributeTable all =
         snapshots.values().stream().reduce(AttributeTable.EMPTY, AttributeTable::merge);
     Map<NodeName, Boot> boots = new TreeMap<>(all.boots());
-    // A member that runs an older version names no boot, and may have had any number of them.
+    // A member of an older version reports no boot, and may have rebooted any number of times.
     boots.keySet().removeAll(snapshots.keySet());
     snapshots.forEach((member, table) ->
         table.boot(member).ifPresent(own -> boots.put(member, new Boot(own.id(), false))));
@@ -63,8 +63,8 @@ final class SnapshotMerge {
   }
 
   /**
-   * A table that has had the value, and lacks its key, has forgotten its deletion. Spec:
-   * Attributes!IsSwept.
+   * Whether a table once had the value but now lacks its key, which means that the value was
+   * deleted and the deletion forgotten. Spec: Attributes!IsSwept.
    */
   private static boolean isSwept(
       AttributeKey key,
@@ -77,7 +77,7 @@ final class SnapshotMerge {
             .anyMatch(table -> hasApplied(table, value.origin().get(), snapshots));
   }
 
-  /** A greater incarnation is no later one while the lesser one still runs. */
+  /** A greater incarnation does not count as later while the lesser one is still running. */
   private static boolean hasApplied(
       AttributeTable table, Origin origin, Map<NodeName, AttributeTable> snapshots) {
     ChangeMark mark = table.mark(origin.node());

@@ -13,24 +13,24 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * Forgets deletions once each member has confirmed them. A member of an older version confirms
- * nothing, so all remember as much as it does.
+ * Forgets deletions once each member has confirmed them. A member of an older version never
+ * confirms, so no deletion is forgotten while it is present.
  */
 public final class Sweeps {
 
-  /** Fewer deletions are kept. So a cluster with fixed names never sweeps. */
+  /** The fewest deletions that cause a sweep. So a cluster with fixed names never sweeps. */
   public static final int BATCH = 1_000;
 
   /**
-   * So many are kept for an absent node. If it runs an older version, its values have no {@link
-   * Origin}, and one whose deletion was forgotten comes back with it.
+   * The number of deletions that are kept while a node is absent. If that node runs an older
+   * version, its values have no {@link Origin}, so a forgotten deletion lets the value come back.
    */
   public static final int KEPT_FOR_THE_ABSENT = 5_000;
 
   private Sweeps() {}
 
   /**
-   * Whether this node is to ask for a sweep. That is the task of the first member.
+   * Whether this node should ask for a sweep. Only the first member of the view asks.
    *
    * @param configured all nodes of the cluster
    */

@@ -1,6 +1,6 @@
 /**
- * Node attributes that all nodes know: changed in agreed order, evaluated where they are delivered,
- * and carried over from view to view by snapshots.
+ * Replicates node attributes to all nodes. Each node applies the changes in agreed order, and
+ * snapshots carry the values from one view to the next.
  */
 @NullMarked
 package io.systole.protocol.attributes;

@@ -5,17 +5,17 @@ import io.systole.kernel.NodeName;
 import java.util.Map;
 import java.util.Optional;
 
-/** Chooses the replica whose CIB becomes everybody's. */
+/** Chooses the replica whose CIB all replicas adopt. */
 public final class BestCib {
 
   private BestCib() {}
 
   /**
-   * The node with the greatest term and version; among equals one that has the status, then {@code
-   * preferred}, then the least name.
+   * Returns the node with the greatest term and version. Ties go to a node that has the status
+   * section, then to {@code preferred}, then to the least name.
    *
-   * @param preferred usually the coordinator, which then need not fetch what it has
-   * @return empty only if there is none to choose from
+   * @param preferred usually the DC, which then need not fetch a CIB that it already has
+   * @return empty only if {@code summaries} is empty
    */
   public static Optional<NodeName> choose(
       ImmutableSortedMap<NodeName, CibSummary> summaries, NodeName preferred) {

@@ -16,27 +16,27 @@ public sealed interface CibEffect {
   record Multicast(CibMessage message) implements CibEffect, Sends {}
 
   /**
-   * Write this to stable storage, and answer with {@link CibEvent.Stored} or {@link
+   * Write the CIB to stable storage, and answer with {@link CibEvent.Stored} or {@link
    * CibEvent.StoringFailed}. Only one write runs at a time.
    *
    * <p>This effect is not marked as durable. The replica itself holds back the effects that depend
-   * on the write, until the answer arrives. So many changes can share one write.
+   * on the write, until the answer arrives. This lets many changes share one write.
    */
   record Store(StoredCib stored) implements CibEffect {}
 
-  /** This configuration has lost a round. No later {@link Store} may succeed before it is kept. */
+  /** Save a configuration that lost a round. Until then, no later {@link Store} may succeed. */
   record SetAside(Cib cib) implements CibEffect {}
 
   /** Storing failed; report {@link CibEvent.StoringRetried} after a while. */
   record RetryStoring() implements CibEffect {}
 
-  /** The change is done: in the CIB of all, and if it is about the configuration, to stay. */
+  /** The change is applied on all replicas. A change of the configuration is also durable. */
   record TellChanged(long request, CibVersion version) implements CibEffect {}
 
   /**
-   * The change is not done and will not be.
+   * The change was refused and will never be applied.
    *
-   * @param cause for programs; with {@link CibRefusal#EDIT_REFUSED} {@code why} has the details
+   * @param cause the reason as a code; for {@link CibRefusal#EDIT_REFUSED}, see {@code why}
    */
   record TellRefused(long request, CibRefusal cause, EditResult.Refused why) implements CibEffect {
 
@@ -52,24 +52,24 @@ public sealed interface CibEffect {
     }
   }
 
-  /** Nobody knows whether the change is done: the view ended first. */
+  /** The outcome of the change is unknown, for example because the view ended first. */
   record TellUnknown(long request) implements CibEffect {}
 
-  /** All members have one CIB, and if a quorum is here, it is stored by a quorum. */
+  /** All members have the same CIB. If a quorum is present, a quorum has stored the CIB. */
   record TellSynchronised(Epoch epoch, CibVersion version) implements CibEffect {}
 
-  /** The round did not come to its end. */
+  /** The round failed. */
   record TellNotSynchronised(Epoch epoch, CibRefusal reason) implements CibEffect {}
 
   /**
-   * This replica does not take part in the round, since it has done so before or in a later one.
-   * The round may wait for it, so its controller has to see to it that another is opened.
+   * This replica refuses the round, because it has already joined this round or a later one. The
+   * round may be waiting for the replica, so the controller must have a new round opened.
    */
   record TellRoundRefused(Epoch epoch) implements CibEffect {}
 
   /**
-   * The node's configuration is not that of {@code other} although both have come equally far. This
-   * replica takes part in nothing until the next round.
+   * This node's configuration differs from that of {@code other} although the versions are equal.
+   * This replica takes part in nothing until the next round.
    */
   record ReportDivergence(NodeName other, CibVersion version) implements CibEffect {}
 }

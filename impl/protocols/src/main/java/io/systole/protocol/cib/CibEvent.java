@@ -15,19 +15,19 @@ public sealed interface CibEvent {
   /** The engine reports a new view. Any round in progress has ended. */
   record ViewChanged(View view) implements CibEvent {}
 
-  /** The engine is gone. */
+  /** The connection to the engine is lost. */
   record Disconnected() implements CibEvent {}
 
   /** A message arrived in agreed order. */
   record Delivered(NodeName sender, CibMessage message) implements CibEvent {}
 
   /**
-   * The controller, whose node is the coordinator, wants all replicas to have one CIB.
+   * This node's controller is the DC, and requests that all replicas adopt the same CIB.
    *
-   * @param source whose CIB is taken if none is better
-   * @param replicas the view for which the source was chosen; in another one the order is refused
-   * @param quorate whether the coordinator acts for the whole cluster; else the term stays
-   * @param keepers the replicas that count in the term; if empty, any quorum of the view does
+   * @param source the node whose CIB is adopted if no other CIB is better
+   * @param replicas the view for which the source was chosen; any other view refuses the request
+   * @param quorate whether the DC acts for the whole cluster; otherwise no new term begins
+   * @param keepers the replicas that count in the term; if empty, any quorum of the view counts
    */
   record SynchroniseOrdered(
       Epoch epoch,
@@ -37,16 +37,16 @@ public sealed interface CibEvent {
       @OmittedIfEmpty Optional<Keepers> keepers)
       implements CibEvent {
 
-    /** An order that names no keepers. */
+    /** Without keepers: any quorum of the view counts. */
     public SynchroniseOrdered(Epoch epoch, NodeName source, ViewId replicas, boolean quorate) {
       this(epoch, source, replicas, quorate, Optional.empty());
     }
   }
 
   /**
-   * A client of this node wants a change.
+   * A client of this node requests a change.
    *
-   * @param request names it in the answer; never used twice in the life of a process
+   * @param request identifies the request in the answer; never reused in the life of a process
    */
   record ChangeProposed(long request, CibChange change) implements CibEvent {}
 
@@ -61,6 +61,6 @@ public sealed interface CibEvent {
    */
   record StoringOverdue() implements CibEvent {}
 
-  /** The time that {@link CibEffect.RetryStoring} asked for is over. */
+  /** The delay that {@link CibEffect.RetryStoring} requested has passed. */
   record StoringRetried() implements CibEvent {}
 }

@@ -47,7 +47,7 @@ public final class CibInvariants {
   private static boolean storedNotAhead(CibState state) {
     CibState.Mark kept = state.storage().kept();
     CibState.Mark wanted = state.copy().mark();
-    // A history with a lower version can win against a branch.
+    // With a lineage the version may fall: a history with a lower version can beat a branch.
     boolean ordered = wanted.lineage().isPresent() || wanted.position().covers(kept.position());
     return ordered && wanted.seen().compareTo(kept.seen()) >= 0;
   }

@@ -18,12 +18,12 @@ public sealed interface CibMessage {
   Epoch epoch();
 
   /**
-   * Opens a round in which all replicas get one CIB.
+   * Opens a round in which all replicas adopt the same CIB.
    *
-   * @param view in which the order was given; in another one it is void
-   * @param source whose CIB is taken if none is better
-   * @param quorate whether the coordinator acts for the whole cluster; else the term stays
-   * @param keepers the replicas that count in the term; if empty, any quorum of the view does
+   * @param view the view in which the DC requested the round; other views ignore the message
+   * @param source the node whose CIB is adopted if no other CIB is better
+   * @param quorate whether the DC acts for the whole cluster; otherwise no new term begins
+   * @param keepers the replicas that count in the term; if empty, any quorum of the view counts
    */
   record SnapshotWanted(
       Epoch epoch,
@@ -33,7 +33,7 @@ public sealed interface CibMessage {
       @OmittedIfEmpty Optional<Keepers> keepers)
       implements CibMessage {
 
-    /** A round that names no keepers. */
+    /** Without keepers: any quorum of the view counts. */
     public SnapshotWanted(Epoch epoch, ViewId view, NodeName source, boolean quorate) {
       this(epoch, view, source, quorate, Optional.empty());
     }
@@ -42,30 +42,29 @@ public sealed interface CibMessage {
   /**
    * The summary of the sender's CIB. The sender accepts no changes until the round has ended.
    *
-   * @param promised whether the epoch is on its stable storage, so that it will take part in no
-   *     older one whatever happens; only who has promised counts for the quorum
-   * @param lineage an older version sends none
+   * @param promised whether the sender has the epoch on stable storage, and so will never take part
+   *     in an older epoch. Only senders that have promised count for the quorum.
+   * @param lineage empty if the sender runs an older version
    */
   record Summary(
       Epoch epoch, boolean promised, CibSummary summary, @OmittedIfEmpty Optional<Lineage> lineage)
       implements CibMessage {}
 
-  /** The CIB for everybody, from who has the best. Ends the round. */
+  /** The CIB that all replicas adopt, from the replica with the best CIB. Ends the round. */
   record Snapshot(Epoch epoch, Cib cib) implements CibMessage {}
 
   /**
-   * A change that all synchronised replicas apply where it stands in the order.
+   * A change that all synchronised replicas apply in agreed order.
    *
-   * @param request the proposer's number of it
+   * @param request the number that the proposing node gave the change
    */
   record Propose(Epoch epoch, long request, CibChange change) implements CibMessage {}
 
   /**
-   * The sender has a configuration of the epoch's term on stable storage, and with it all that were
-   * before.
+   * The sender has stored a configuration of the epoch's term, including all earlier changes.
    *
-   * @param version of that configuration, with num_updates 0
-   * @param digest of that configuration
+   * @param version the version of the stored configuration, with num_updates 0
+   * @param digest the digest of the stored configuration
    */
   record Persisted(Epoch epoch, CibVersion version, Digest digest) implements CibMessage {}
 }

@@ -40,9 +40,9 @@ public final class CibMessageCodec {
   }
 
   /**
-   * Reads what {@link #write} has written.
+   * Reads a message that {@link #write} has written.
    *
-   * @throws CibException if it is no message of a replica
+   * @throws CibException if the element is not a valid message of a replica
    */
   public static CibMessage read(Element message) throws CibException {
     Epoch epoch = EpochCodec.read(message, "epoch", "coordinator");
@@ -73,7 +73,7 @@ public final class CibMessageCodec {
   private static Element write(CibMessage.SnapshotWanted wanted) {
     Element.Builder written = begin("snapshot-wanted", wanted);
     EpochCodec.write(wanted.view(), "view", "view-creator", written);
-    // An older replica must not take a term of survivors for that of a majority.
+    // A replica of an older version must not mistake a term of survivors for a majority's term.
     boolean ofSurvivors = wanted.keepers().flatMap(Keepers::basis).isPresent();
     written
         .attribute("source", wanted.source().value())

@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Changes, from their place in agreed order to their acknowledgement. */
+/** Applies proposed changes of the CIB in agreed order, and acknowledges them. */
 final class CibProposals {
 
   private CibProposals() {}
 
-  /** Whether a coordinator asks that has been replaced. */
+  /** Whether the change comes from a DC that has been replaced. */
   static boolean isOfAnOldCoordinator(CibState state, CibChange change) {
     return change.epoch().filter(epoch -> epoch.compareTo(state.copy().seen()) < 0).isPresent();
   }
@@ -58,8 +58,8 @@ final class CibProposals {
   }
 
   /**
-   * Whether the acknowledgement promises that a configuration stays. One that was changed already
-   * but is not yet stored by a quorum is promised as much as one that is changed now.
+   * Whether the acknowledgement guarantees that the configuration is durable. This includes an edit
+   * that changes nothing, since a quorum may not yet have stored the earlier, equal edit.
    */
   private static boolean needsQuorum(CibChange change, EditResult.Kind kind) {
     return switch (kind) {

@@ -2,7 +2,7 @@ package io.systole.protocol.cib;
 
 import io.systole.kernel.Refusal;
 
-/** Why a replica did not do what it was asked for. */
+/** Why a replica refused a request or a message. */
 public enum CibRefusal implements Refusal {
   NO_VIEW("this node is in no cluster", "check that its messaging is running, then try again"),
   NOT_SYNCHRONISED(
@@ -38,7 +38,7 @@ public enum CibRefusal implements Refusal {
     this.remedy = remedy;
   }
 
-  /** For a person, in words. */
+  /** Returns the reason as text for the administrator. */
   public String reason() {
     return reason;
   }

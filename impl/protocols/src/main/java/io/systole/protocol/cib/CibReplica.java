@@ -13,30 +13,23 @@ import io.systole.protocol.cib.CibState.Storage;
 import java.util.Optional;
 
 /**
- * The machine of a replica. See the package for what it promises and why.
+ * The state machine of a CIB replica. The package comment explains its guarantees.
  *
- * <pre>
- * mode          event                      next mode
- * any           ViewChanged, Disconnected  Apart
- * any           SnapshotWanted             Collecting, if its epoch is greater than any seen
- * Collecting    Snapshot                   Synchronised, if all summaries are there
- * Synchronised  Persisted                  Apart, if the sender's CIB is another of equal version
- * </pre>
+ * <p>In any mode, ViewChanged and Disconnected lead to Apart, and SnapshotWanted leads to
+ * Collecting if its epoch is greater than any seen. In Collecting, Snapshot leads to Synchronised
+ * if all summaries have arrived. In Synchronised, Persisted leads to Apart if the sender has a
+ * different CIB of equal version.
  */
 public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> {
 
   private final int maxProposals;
 
-  /** A replica that lets {@link CibState#MAX_PROPOSALS} changes await their end. */
+  /** A replica that allows {@link CibState#MAX_PROPOSALS} outstanding changes. */
   public CibReplica() {
     this(CibState.MAX_PROPOSALS);
   }
 
-  /**
-   * The same with another limit.
-   *
-   * @param maxProposals how many changes of this node may await their end at once; at least 1
-   */
+  /** A replica that allows {@code maxProposals} outstanding changes, at least 1. */
   public CibReplica(int maxProposals) {
     this.maxProposals = maxProposals;
   }
@@ -177,7 +170,7 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
     effects.add(new CibEffect.RetryStoring());
     if (state.mode() instanceof Mode.Collecting collecting) {
-      // The others go on without this node's promise rather than wait for its disk.
+      // The round goes on without this node's promise instead of waiting for its disk.
       return Step.to(CibRounds.sendSummary(failing, collecting, false, effects), effects.build());
     }
     return Step.to(failing, effects.build());
@@ -197,7 +190,7 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     return step.effects().isEmpty() ? Step.refuse(state, CibRefusal.NOTHING_TO_STORE) : step;
   }
 
-  /** Adds the effect of storing the newest, if that is not stored and no storing is under way. */
+  /** Requests a write of the current copy, unless it is stored already or a write is running. */
   static Step<CibState, CibEffect> store(CibState state, ImmutableList.Builder<CibEffect> effects) {
     Storage storage = state.storage();
     Mark wanted = state.copy().mark();

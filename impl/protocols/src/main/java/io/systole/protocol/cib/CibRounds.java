@@ -13,7 +13,7 @@ import io.systole.protocol.cib.CibState.Mode;
 import java.util.Optional;
 import java.util.Set;
 
-/** The rounds in which all replicas get one CIB. */
+/** Runs the rounds in which all replicas adopt the same CIB. */
 final class CibRounds {
 
   private CibRounds() {}
@@ -48,7 +48,7 @@ final class CibRounds {
     return CibReplica.store(collecting, effects);
   }
 
-  /** Sends this replica's summary, once a round. */
+  /** Sends this replica's summary, at most once per round. */
   static CibState sendSummary(
       CibState state,
       Mode.Collecting collecting,
@@ -135,7 +135,7 @@ final class CibRounds {
         : withoutQuorum(installed, collecting.epoch(), wantsTerm(state, view, collecting), effects);
   }
 
-  /** Whether the round may begin a term: a quorum will never take part in an older one. */
+  /** Whether the round may begin a term: a quorum has promised to refuse older epochs. */
   private static boolean leads(CibState state, View view, Mode.Collecting collecting) {
     Set<NodeName> promised =
         Maps.filterValues(collecting.summaries(), CibMessage.Summary::promised).keySet();
@@ -150,10 +150,10 @@ final class CibRounds {
   }
 
   /**
-   * Nobody waits for a quorum that is not there: not the controller, and not a client.
+   * Ends a round that begins no term, and answers the waiting controller and clients.
    *
-   * @param missed whether there is a quorum, but too few of it could store their promise; then the
-   *     controller has to begin another round, for nothing else would ever begin a term
+   * @param missed whether a quorum is present but too few replicas could store their promise. The
+   *     controller must then begin another round, since nothing else would begin a term.
    */
   private static Step<CibState, CibEffect> withoutQuorum(
       CibState state, Epoch epoch, boolean missed, ImmutableList.Builder<CibEffect> effects) {

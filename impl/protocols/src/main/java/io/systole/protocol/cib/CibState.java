@@ -15,15 +15,13 @@ import io.systole.kernel.View;
 import java.util.Optional;
 
 /**
- * One replica of the CIB.
+ * The state of one replica of the CIB.
  *
- * @param copy what it has
- * @param view who is there; empty while the engine is not
- * @param mode how far the view's members have come to one CIB
- * @param storage what is on stable storage
- * @param reports the configurations of this epoch that members have stored
- * @param proposals the changes of this node's clients that await their end, by request
- * @param order the round that this node's controller awaits the end of
+ * @param view the current view; empty without a connection to the engine
+ * @param mode how far the view's members have come in agreeing on one CIB
+ * @param reports for each member, the configuration version that it has stored in this epoch
+ * @param proposals the outstanding changes of this node's clients, by request number
+ * @param order the epoch of the round that this node's controller is waiting for
  * @param keepers the replicas that count in the present round, if its DC has named them
  */
 @RecordBuilder
@@ -39,10 +37,10 @@ public record CibState(
     @OmittedIfEmpty Optional<Keepers> keepers)
     implements CibStateBuilder.With {
 
-  /** Most changes of one node that await their end. */
+  /** The most changes of one node that may be outstanding at once. */
   public static final int MAX_PROPOSALS = 1024;
 
-  /** A replica that was just started, with what is on its stable storage. */
+  /** The state of a replica that has just started and has read its stable storage. */
   public static CibState initial(NodeName self, StoredCib stored) {
     Copy copy = new Copy(stored.cib(), false, stored.term(), stored.seen(), stored.lineage());
     return new CibState(
@@ -60,10 +58,10 @@ public record CibState(
   /**
    * A replica's copy of the CIB.
    *
-   * @param live whether the status is in it
-   * @param term the epoch in which the configuration was last changed or made everybody's
+   * @param live whether the CIB includes the status section
+   * @param term the epoch in which the configuration was last changed or adopted by all replicas
    * @param seen the greatest epoch that the replica has seen
-   * @param lineage empty while the term and the CIB imply it
+   * @param lineage empty while it can be derived from the term and the CIB
    */
   public record Copy(
       Cib cib, boolean live, Epoch term, Epoch seen, @OmittedIfEmpty Optional<Lineage> lineage) {
@@ -77,7 +75,7 @@ public record CibState(
       return new CibSummary(term, cib.version(), live, cib.digest());
     }
 
-    /** The lineage, also if it is implied. */
+    /** The lineage, derived from the term and the CIB if none is recorded. */
     public Lineage descent() {
       return lineage.orElseGet(() -> Lineage.plain(LinePosition.of(term, cib)));
     }
@@ -90,7 +88,7 @@ public record CibState(
       return new Copy(cib, live, term, round, lineage);
     }
 
-    /** This copy in a term of the epoch that it has seen. Spec: {@code HistoriesNode!Begun}. */
+    /** Begins a term with the epoch {@code seen}. Spec: {@code HistoriesNode!Begun}. */
     public Copy begun(Optional<Survivors> survivors) {
       Lineage next = descent().begun(LinePosition.of(seen, cib), survivors);
       return new Copy(cib, live, seen, seen, next.unlessPlain(seen, cib));
@@ -107,26 +105,26 @@ public record CibState(
           same ? lineage : lineage.map(known -> known.changed(LinePosition.of(term, after))));
     }
 
-    /** Whether a node sets this copy aside for another. Spec: {@code HistoriesNode!SetsAside}. */
+    /** Whether {@code joined} sets this copy aside. Spec: {@code HistoriesNode!SetsAside}. */
     public boolean isDisplacedBy(Copy joined, NodeName node) {
       return joined.descent().displaces(node, descent())
           && !joined.cib.configurationDigest().equals(cib.configurationDigest());
     }
   }
 
-  /** Where the members of the view are. */
+  /** How far the members of the view have come in agreeing on one CIB. */
   public sealed interface Mode {
 
     /** No round has been opened in this view. */
     record Apart() implements Mode {}
 
     /**
-     * A round is under way, and no change is taken.
+     * A round is under way, and no change is accepted.
      *
-     * @param source whose CIB is taken if none is better
-     * @param quorate whether the coordinator acts for the whole cluster
+     * @param source the node whose CIB is adopted if no other CIB is better
+     * @param quorate whether the DC acts for the whole cluster
      * @param said whether this replica has sent its summary
-     * @param summaries of the members' CIBs
+     * @param summaries the summaries of the members' CIBs received so far
      */
     record Collecting(
         Epoch epoch,
@@ -137,7 +135,7 @@ public record CibState(
         implements Mode {}
 
     /**
-     * All members had one CIB, and take the same changes since.
+     * All members have adopted the same CIB, and apply the same changes.
      *
      * @param leads whether a quorum has promised this epoch, so that it is the CIB's term and the
      *     configuration may be changed
@@ -148,16 +146,16 @@ public record CibState(
   /**
    * Summarises the state that stable storage must hold.
    *
-   * @param seen the greatest epoch that the replica has promised to
+   * @param seen the greatest epoch that the replica has promised; it refuses older epochs
    */
   public record Mark(
       ConfigurationVersion position, Epoch seen, @OmittedIfEmpty Optional<Lineage> lineage) {}
 
   /**
-   * Stable storage.
+   * The state of stable storage.
    *
-   * @param kept what is on it
-   * @param underWay what is being written
+   * @param kept the state that is stored
+   * @param underWay the state that is being written
    * @param failing whether the last attempt to write failed
    */
   public record Storage(Mark kept, Optional<Mark> underWay, boolean failing) {}
@@ -170,7 +168,7 @@ public record CibState(
    */
   public record Proposal(Optional<CibVersion> applied) {}
 
-  /** Whether changes are taken. */
+  /** Whether the replica accepts changes. */
   public boolean synchronised() {
     return mode instanceof Mode.Synchronised;
   }
@@ -180,7 +178,7 @@ public record CibState(
     return mode instanceof Mode.Synchronised round && round.leads();
   }
 
-  /** Whether a quorum has stored the term, so that no CIB of an earlier one can win a round. */
+  /** Whether a quorum has stored the term, so that no CIB of an earlier term can win a round. */
   public boolean isTermStored() {
     return hasTerm() && WriteQuorum.isReached(this, reports.keySet());
   }

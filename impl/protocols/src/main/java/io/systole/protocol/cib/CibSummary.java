@@ -8,12 +8,12 @@ import java.util.Comparator;
 /**
  * The summary of a replica's CIB.
  *
- * @param term the epoch in which it was last changed or made everybody's
- * @param live whether the status is in it; a replica that was just started has none
+ * @param term the epoch in which the CIB was last changed or adopted by all replicas
+ * @param live whether the CIB includes the status section, which is missing after a start
  */
 public record CibSummary(Epoch term, CibVersion version, boolean live, Digest digest) {
 
-  /** The better last. Equal ones have the same configuration. */
+  /** Sorts the best CIB last. Summaries that compare equal have the same configuration. */
   static final Comparator<CibSummary> BY_WORTH =
       Comparator.comparing(CibSummary::term)
           .thenComparing(CibSummary::version)

@@ -5,11 +5,11 @@ import io.systole.kernel.Epoch;
 import java.util.Comparator;
 
 /**
- * How far a configuration has come. Of two configurations of one term the one with the greater
- * version holds all changes of the other.
+ * The term and version of a configuration. Within a term, the configuration with the greater
+ * version contains all changes of the other.
  *
- * @param term the epoch in which it was last changed or made everybody's
- * @param version with num_updates 0, since the status is not counted
+ * @param term the epoch in which the configuration was last changed or adopted by all replicas
+ * @param version the CIB's version with num_updates 0, since the status is not counted
  */
 public record ConfigurationVersion(Epoch term, CibVersion version)
     implements Comparable<ConfigurationVersion> {
@@ -26,7 +26,7 @@ public record ConfigurationVersion(Epoch term, CibVersion version)
     return ORDER.compare(this, other);
   }
 
-  /** Whether this holds all that {@code other} holds. */
+  /** Whether this version is at least as new as {@code other}. */
   public boolean covers(ConfigurationVersion other) {
     return compareTo(other) >= 0;
   }

@@ -14,16 +14,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The copies of a round's members, and the copy that they all adopt.
+ * Chooses the copy of the CIB that all members of a round adopt.
  *
  * <p>Spec: {@code HistoriesNode}. See docs/adr/0055.
  *
- * @param preferred the node that is the source if no other has a better copy
+ * @param preferred the node whose copy is adopted if no other copy is better
  */
 public record Histories(
     ImmutableSortedMap<NodeName, CibMessage.Summary> members, NodeName preferred) {
 
-  /** Decides between configurations that both have changes of their own; the winner is last. */
+  /** Ranks configurations that have diverged from each other. The winner sorts last. */
   private static final Comparator<CibMessage.Summary> BY_RANK =
       Comparator.<CibMessage.Summary>comparingLong(copy -> copy.summary().version().adminEpoch())
           .thenComparing(copy -> lineage(copy).isRooted())
@@ -31,7 +31,7 @@ public record Histories(
           .thenComparing(copy -> lineage(copy).trunk().term())
           .thenComparing(copy -> copy.summary().version().ofConfiguration());
 
-  /** Whether all members know lineages. An older version compares only terms and versions. */
+  /** Whether all members sent a lineage. Older releases compare only terms and versions. */
   boolean areComparable() {
     return members.values().stream().allMatch(member -> member.lineage().isPresent());
   }
@@ -78,7 +78,10 @@ public record Histories(
         cib, true, term, round, winner.joined(lineages, round).unlessPlain(term, cib));
   }
 
-  /** An older version reports no digest of the configuration; that of the CIB equals none. */
+  /**
+   * The member's lineage. An older release sends none, so the digest of its whole CIB is used,
+   * which equals no digest of a configuration.
+   */
   private static Lineage lineage(CibMessage.Summary member) {
     CibSummary copy = member.summary();
     return member

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The replicas that count in one term. The DC names them where it counts votes, because the view
+ * The replicas that count in one term. The DC names them when it counts votes, because the view
  * alone does not show which nodes have handed their votes over.
  *
  * @param needed how many of {@code nodes} have to promise the term and to store each change
- * @param basis present if they hold no majority of the votes
+ * @param basis present if the keepers hold no majority of the votes
  */
 public record Keepers(
     ImmutableSortedSet<NodeName> nodes, int needed, @OmittedIfEmpty Optional<Basis> basis) {

@@ -5,11 +5,11 @@ public record Obstacle(String reason, String remedy, Awaits awaits) {
 
   /** The event that ends an obstacle. It decides whether a change waits or is refused. */
   public enum Awaits {
-    /** A fencing that the cluster requests by itself. All changes wait. */
+    /** The cluster's own fencing of a node. All changes wait. */
     FENCING,
-    /** Other nodes or an administrator. Resources run meanwhile, so their agents wait. */
+    /** Returning nodes or an administrator's consent. Agents of running resources wait. */
     CONSENT,
-    /** No change waits. */
+    /** No event is expected, so no change waits. */
     NOTHING
   }
 }

@@ -10,7 +10,7 @@ import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** The keepers or the obstacle of a round, as children of a message. Older versions ignore them. */
+/** Writes and reads a round's keepers and obstacle as XML children, which older versions ignore. */
 public final class TermCodec {
 
   private TermCodec() {}
@@ -33,7 +33,7 @@ public final class TermCodec {
   /**
    * The keepers that a message names.
    *
-   * @throws CibException if no set of them could be enough
+   * @throws CibException if {@code needed} is not between 1 and the number of keepers
    */
   public static Optional<Keepers> keepers(Element message) throws CibException {
     Optional<Element> keepers = message.child("keepers");

@@ -4,15 +4,15 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import java.util.Set;
 
-/** How many copies a configuration needs. */
+/** Decides how many replicas must store a configuration before it is acknowledged. */
 public final class WriteQuorum {
 
   private WriteQuorum() {}
 
   /**
-   * How many replicas have to hold what is to outlast the others: a quorum, and a majority of the
-   * nodes that are here. In two-node mode one node is a quorum; as long as both are here, what one
-   * of them holds alone would be lost with it, since the other may go on without it.
+   * How many replicas must store a change for it to be durable: a quorum, and a majority of the
+   * nodes in the view. In two-node mode one node is a quorum. But while both nodes are present,
+   * both must store the change, since either node may go on without the other.
    *
    * <p>Spec: {@code CibNode!Needed}.
    */

@@ -60,7 +60,7 @@ public final class Election implements Machine<ElectionState, ElectionEvent, Ele
       return Step.to(fresh, effects.addAll(vote(fresh, round)).build());
     }
     ElectionState holding = fresh.in(ElectionPhase.HOLDING);
-    // The dead time counts from the first view on, however often nodes come and go meanwhile.
+    // The dead time runs from the first view, however often nodes come and go meanwhile.
     return wasHolding
         ? Step.to(holding)
         : Step.to(
@@ -125,7 +125,7 @@ public final class Election implements Machine<ElectionState, ElectionEvent, Ele
     return Step.to(counted.seeing(greatest).decided(winner), effects.build());
   }
 
-  /** The last DC if it is here, else the least name. The epoch 0 was nobody's. */
+  /** The last DC if it is a member, otherwise the least name. Epoch 0 has no DC. */
   private static NodeName winner(ElectionState state, Epoch greatest) {
     return greatest.number() > 0 && state.members().contains(greatest.coordinator())
         ? greatest.coordinator()
@@ -148,7 +148,7 @@ public final class Election implements Machine<ElectionState, ElectionEvent, Ele
     return Step.to(voting, vote(voting, state.round().get()));
   }
 
-  /** Spec: Election!VotesOverdue. The same vote again: whichever arrives first counts. */
+  /** Repeats the vote; only the first copy to arrive counts. Spec: Election!VotesOverdue. */
   private static Step<ElectionState, ElectionEffect> votesOverdue(ElectionState state) {
     return state.phase() == ElectionPhase.VOTING && state.round().isPresent()
         ? Step.to(state, vote(state, state.round().get()))

@@ -7,23 +7,23 @@ import io.systole.kernel.Sends;
 /** The commands of an election to its shell. */
 public sealed interface ElectionEffect {
 
-  /** Send the vote to all members, this one included. */
+  /** Send the vote to all members, including this node. */
   record CastVote(Vote vote) implements ElectionEffect, Sends {}
 
-  /** Give {@link ElectionEvent.DeadtimePassed} after the dead time. */
+  /** Report {@link ElectionEvent.DeadtimePassed} after the wait for starting nodes. */
   record StartDeadtime() implements ElectionEffect {}
 
   record CancelDeadtime() implements ElectionEffect {}
 
-  /** Give {@link ElectionEvent.VotesOverdue} after a while. */
+  /** Report {@link ElectionEvent.VotesOverdue} after a timeout. */
   record StartVotesTimer() implements ElectionEffect {}
 
   record CancelVotesTimer() implements ElectionEffect {}
 
   /**
-   * Take {@code dc} for the DC.
+   * Accept {@code dc} as the DC.
    *
-   * @param greatest the greatest epoch that any member has seen; the DC's first one is greater
+   * @param greatest the greatest epoch that any member has seen; the DC's first epoch is greater
    */
   record DeclareWinner(NodeName dc, Epoch greatest) implements ElectionEffect {}
 }

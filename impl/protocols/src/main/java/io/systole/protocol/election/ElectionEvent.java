@@ -7,21 +7,21 @@ import io.systole.kernel.View;
 /** The inputs of an election. */
 public sealed interface ElectionEvent {
 
-  /** The engine gave a view of the controllers. */
+  /** The engine reports a new view of the controllers. */
   record ViewChanged(View view) implements ElectionEvent {}
 
-  /** A vote arrived in agreed order, maybe one's own. */
+  /** A vote arrived in agreed order, possibly from this node. */
   record VoteDelivered(NodeName sender, Vote vote) implements ElectionEvent {}
 
-  /** An epoch became known in some other way. */
+  /** This node has learned of an epoch from a source other than a vote. */
   record EpochSeen(Epoch epoch) implements ElectionEvent {}
 
   /** Nodes that are still missing have had time enough to start. */
   record DeadtimePassed() implements ElectionEvent {}
 
-  /** Votes have been missing for long. */
+  /** The timeout for the missing votes has expired. */
   record VotesOverdue() implements ElectionEvent {}
 
-  /** This node has a reason to elect again in the same view: the DC has been superseded. */
+  /** This node requests a new election in the same view, because the DC is superseded. */
   record ElectionCalled() implements ElectionEvent {}
 }

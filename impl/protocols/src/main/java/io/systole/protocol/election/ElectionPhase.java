@@ -1,10 +1,10 @@
 package io.systole.protocol.election;
 
-/** How far the election in the current view is. */
+/** The phase of the election in the current view. */
 public enum ElectionPhase {
-  /** In no view, so there is nobody to elect. */
+  /** This node is in no view, so there is no election. */
   OUTSIDE,
-  /** Waiting for nodes that are still starting; any vote or the dead time ends this. */
+  /** Waiting for nodes that are still starting, until a vote arrives or the dead time ends. */
   HOLDING,
   /** This node has voted, or is about to; votes are missing. */
   VOTING,

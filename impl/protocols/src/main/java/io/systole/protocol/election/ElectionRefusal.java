@@ -6,20 +6,20 @@ import io.systole.kernel.Refusal;
 public enum ElectionRefusal implements Refusal {
   /** This view is the current one already. */
   SAME_VIEW,
-  /** The vote is of another view. */
+  /** The vote belongs to another view. */
   OTHER_VIEW,
-  /** The vote is of a round that another one has replaced. */
+  /** The vote belongs to an earlier round. */
   OLD_ROUND,
   /** The voter is not a member of the view. */
   NOT_A_MEMBER,
-  /** This member's vote in this round has been counted. */
+  /** The member's vote in this round has already been counted. */
   ALREADY_VOTED,
-  /** The epoch is none that is greater than those known. */
+  /** The epoch is not greater than the greatest known epoch. */
   NOT_NEWER,
-  /** Nothing is held back. */
+  /** The election is not waiting for starting nodes. */
   NOT_HOLDING,
   /** No vote is missing. */
   NOT_VOTING,
-  /** There is no winner yet who could be replaced. */
+  /** The election has no winner yet, so a new election cannot be called. */
   NOT_DECIDED
 }

@@ -7,13 +7,13 @@ import io.systole.kernel.NodeName;
 import java.util.Optional;
 
 /**
- * Where a node is in the election of its view.
+ * One node's state in the election of its view.
  *
  * @param seen the greatest epoch that this node knows of
- * @param hurried whether it no longer waits for nodes that are starting
+ * @param hurried whether this node has stopped waiting for nodes that are starting
  * @param round the current round; empty outside of any view
- * @param members who votes in it
- * @param votes the epoch that each voter had seen, of the votes that counted so far
+ * @param members the nodes that vote in the round
+ * @param votes for each vote counted so far, the greatest epoch that the voter had seen
  * @param winner the DC of this view, once the last vote is in
  */
 public record ElectionState(

@@ -4,8 +4,8 @@ import io.systole.kernel.ViewId;
 import java.util.Comparator;
 
 /**
- * Names a round of votes. A new view begins at number 1; a call for another election in the same
- * view takes the next number. A vote of any other round than the current one counts for nothing.
+ * Identifies a round of votes. A new view begins at number 1, and each further election in the same
+ * view takes the next number. Only votes of the current round count.
  */
 public record Round(ViewId view, int number) implements Comparable<Round> {
 
@@ -17,7 +17,7 @@ public record Round(ViewId view, int number) implements Comparable<Round> {
     return new Round(view, 1);
   }
 
-  /** The round that a call for another election in this view begins. */
+  /** The round of the next election in the same view. */
   public Round next() {
     return new Round(view, number + 1);
   }

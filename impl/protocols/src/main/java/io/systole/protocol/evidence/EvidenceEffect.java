@@ -5,15 +5,15 @@ import io.systole.kernel.NodeName;
 
 /** The commands of {@link EvidenceMachine} to its shell. */
 public sealed interface EvidenceEffect {
-  /** Ask the node's devices; the answer is {@link EvidenceEvent.PowerReported}. */
+  /** Ask the node's fence devices for its power; {@link EvidenceEvent.PowerReported} answers. */
   record AskPower(NodeName node) implements EvidenceEffect {}
 
   /**
-   * Have the engines of all nodes wait longer for a slow node. If not all peers grant that in time,
-   * the end is {@link EvidenceEvent.ExpulsionEnded}.
+   * Ask the engines of all nodes to wait longer for a slow node. If a peer does not agree in time,
+   * {@link EvidenceEvent.ExpulsionEnded} follows.
    */
   record AskPatience() implements EvidenceEffect {}
 
-  /** Have the engine form a view; the end is {@link EvidenceEvent.ExpulsionEnded}. */
+  /** Have the engine expel the nodes; {@link EvidenceEvent.ExpulsionEnded} follows. */
   record Expel(ImmutableSortedSet<NodeName> lost) implements EvidenceEffect {}
 }

@@ -12,10 +12,10 @@ public sealed interface EvidenceEvent {
 
   record SilenceNoticed(NodeName node) implements EvidenceEvent {}
 
-  /** The running query has ended. A device that fails or is too slow counts as not off. */
+  /** The power query has ended. If a device fails or is too slow, {@code off} is false. */
   record PowerReported(boolean off) implements EvidenceEvent {}
 
-  /** The node's devices may be asked again. It follows each {@link PowerReported}. */
+  /** The pause after a {@link PowerReported} is over; the devices may be asked again. */
   record PauseEnded(NodeName node) implements EvidenceEvent {}
 
   /** An agent that was started in {@code view} has cut the node's power. */
@@ -24,6 +24,6 @@ public sealed interface EvidenceEvent {
   /** A peer has answered the last {@link EvidenceEffect.AskPatience}. */
   record PatienceGranted(NodeName node) implements EvidenceEvent {}
 
-  /** The attempt is over, with or without a new view. */
+  /** The attempt to expel nodes is over, with or without a new view. */
   record ExpulsionEnded() implements EvidenceEvent {}
 }

@@ -12,8 +12,8 @@ import io.systole.protocol.evidence.EvidenceState.Status;
 import java.util.Optional;
 
 /**
- * Decides when devices are asked for a node's power, and when the engine stops waiting for the
- * node. It never counts a node as fenced. (Spec: {@code EvidenceNode}.)
+ * Decides when fence devices are asked whether a node has power, and when the engine stops waiting
+ * for the node. It never counts a node as fenced. (Spec: {@code EvidenceNode}.)
  */
 public final class EvidenceMachine
     implements Machine<EvidenceState, EvidenceEvent, EvidenceEffect> {
@@ -64,7 +64,7 @@ public final class EvidenceMachine
     return settle(state.marking(fencing.node()::equals, Status.OFF));
   }
 
-  /** Of the nodes that answer, only the one with the first name acts. */
+  /** Takes the next step, if this node has the least name among the nodes that answer. */
   private static Step<EvidenceState, EvidenceEffect> settle(EvidenceState state) {
     ImmutableSortedSet<NodeName> answering = state.with(Status.ANSWERING);
     if (!answering.headSet(state.self()).isEmpty()) {

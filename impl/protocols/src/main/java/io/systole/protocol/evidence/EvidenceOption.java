@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Reads the cluster option {@code recovery-on-evidence}. */
 public final class EvidenceOption {
-  /** The attribute of {@code <devices>} by which a controller turns it on in its fencer. */
+  /** The attribute of {@code <devices>} by which a controller enables this in its fencer. */
   public static final String ATTRIBUTE = "recovery-on-evidence";
 
   private EvidenceOption() {}
@@ -17,8 +17,9 @@ public final class EvidenceOption {
   }
 
   /**
-   * Names another option that rules it out. In both cases recovery may begin without a device's
-   * confirmation, so an early view could start a resource twice.
+   * Returns the other setting that rules out recovery on evidence, if any. Without fencing or with
+   * a watchdog timeout, recovery needs no device's confirmation, so an early view could start a
+   * resource twice.
    */
   public static Optional<String> obstacle(OptionValues options) {
     if (!options.flag(ClusterOption.FENCING_ENABLED)) {

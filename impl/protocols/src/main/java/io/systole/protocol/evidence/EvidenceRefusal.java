@@ -8,8 +8,8 @@ public enum EvidenceRefusal implements Refusal {
   NOT_ANSWERING,
   /** The node may have booted and joined since it was fenced. */
   STALE_VIEW,
-  /** The node's heartbeats contradict the device. */
+  /** The node still sends heartbeats, although the device reported it off. */
   STILL_ANSWERING,
-  /** The answer is late, so the patience may have ended. */
+  /** The answer is late, so the peer's engine may no longer be waiting longer. */
   NOT_ASKED
 }

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 /**
  * One fencer's knowledge of the power of its peers.
  *
- * @param peers the other nodes of the view; none without quorum
+ * @param peers the other nodes of the view; empty without quorum
  * @param resting the nodes whose devices were asked a short time ago
  * @param patient the peers whose engines wait longer for a slow node during this attempt
  */
@@ -26,12 +26,12 @@ public record EvidenceState(
     Attempt attempt,
     ImmutableSortedSet<NodeName> patient) {
 
-  /** The progress of an expulsion. */
+  /** The progress of an attempt to remove powered-off nodes from the view. */
   public enum Attempt {
     NONE,
-    /** The peers are asked for patience. */
+    /** The peers have been asked to wait longer for slow nodes. */
     ASKING,
-    /** The engine has its order. */
+    /** The engine has been asked to form the new view. */
     ENDING
   }
 
@@ -48,9 +48,9 @@ public record EvidenceState(
   }
 
   /**
-   * A running question to the devices of a node.
+   * A running power query to the devices of a node.
    *
-   * @param counts false after a heartbeat of the node, or a new view
+   * @param counts whether the answer is still valid; false after a heartbeat or a new view
    */
   public record Query(NodeName node, boolean counts) {}
 

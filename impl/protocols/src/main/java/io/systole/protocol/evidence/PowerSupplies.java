@@ -14,15 +14,15 @@ import io.systole.protocol.watchdog.WatchdogTargets;
 /** Finds the devices whose reports prove that a node has no power. */
 public final class PowerSupplies {
   /**
-   * These agents report "off" for a node that runs: {@code fence_sbd} as soon as a message is in
-   * the node's slot, {@code fence_lpar} in each state that it does not know, such as a migration.
+   * These agents may report "off" for a running node: {@code fence_sbd} as soon as a message is in
+   * the node's slot, {@code fence_lpar} in any state that it does not know, such as a migration.
    */
   private static final ImmutableSortedSet<String> HASTY_AGENTS =
       ImmutableSortedSet.of("fence_lpar", "fence_sbd");
 
   private PowerSupplies() {}
 
-  /** The sets of {@link #of} whose answers to the action {@code status} can be trusted. */
+  /** The device sets from {@link #of} whose answers to {@code status} can be trusted. */
   public static ImmutableList<ImmutableList<FenceDevice>> witnesses(
       FencingConfiguration configuration, NodeName node) {
     return of(configuration, node).stream()
@@ -31,9 +31,9 @@ public final class PowerSupplies {
   }
 
   /**
-   * Returns each set of devices that together feed the node, in the order of the levels. Without
-   * levels each device is a set, as for fencing. A level is left out if this node lacks one of its
-   * devices, or if one does not switch power.
+   * Returns each set of devices that together supply the node's power, in the order of the fencing
+   * levels. Without levels each device is a set, as for fencing. A level is left out if this node
+   * lacks one of its devices, or if one of its devices does not switch power.
    */
   static ImmutableList<ImmutableList<FenceDevice>> of(
       FencingConfiguration configuration, NodeName node) {
@@ -57,7 +57,7 @@ public final class PowerSupplies {
     return sets.build();
   }
 
-  /** Whether the success of this one agent means that its target has lost all power. */
+  /** Whether a success of this device alone means that its target has lost all power. */
   public static boolean areCutBy(FencingConfiguration configuration, FenceDevice device, Aim aim) {
     return aim.action() != FencingAction.ON
         && of(configuration, aim.target()).stream()

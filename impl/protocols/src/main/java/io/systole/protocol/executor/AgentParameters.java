@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The parameters of an agent as an element. Each is an attribute. One whose name XML does not allow
- * there is a child: {@code <param name="9lives" value="nine"/>}, as in Pacemaker's graphs.
+ * Converts an agent's parameters to and from the attributes of an element. If a name is not a valid
+ * attribute name, the parameter is a child, as in Pacemaker's graphs: {@code <param name="9lives"
+ * value="nine"/>}.
  */
 public final class AgentParameters {
 

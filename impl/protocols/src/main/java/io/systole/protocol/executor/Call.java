@@ -4,14 +4,13 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.OmittedIfEmpty;
 
 /**
- * An order that was taken: one run of an agent, or all runs of one that recurs.
+ * An accepted order: one run of an agent, or all runs of a recurring operation.
  *
- * @param id from 1, grows with each order that this node takes
- * @param epoch under which it was ordered
- * @param orderedMillis when, since 1970
- * @param again whether this run repeats one whose result was reported, so that only a change is
- *     news
- * @param failures how many of its last runs in a row have failed, and were tolerated
+ * @param id starts at 1, and grows with each order that this node accepts
+ * @param epoch the epoch of the order
+ * @param orderedMillis the time of the order, since 1970
+ * @param again whether an earlier run has reported a result, so that only a change is reported
+ * @param failures the number of consecutive tolerated failures
  */
 public record Call(
     long id,
@@ -26,7 +25,7 @@ public record Call(
     this(id, order, epoch, orderedMillis, again, 0);
   }
 
-  /** The run after one whose result was reported. */
+  /** Returns this call as it runs after a result has been reported. */
   Call repeated() {
     return again && failures == 0 ? this : new Call(id, order, epoch, orderedMillis, true);
   }
@@ -35,7 +34,7 @@ public record Call(
     return new Call(id, order, epoch, orderedMillis, again, count);
   }
 
-  /** How long its agent waits to begin, while the call already counts as running. */
+  /** The delay before the agent begins, during which the call already counts as running. */
   public long delayMillis() {
     if (operation().isRecurring()) {
       return 0;
@@ -43,7 +42,7 @@ public record Call(
     return failures > 0 ? order.policy().pauseMillis(failures) : order.startDelayMillis();
   }
 
-  /** Whether it is a probe that the executor runs without an order; see {@link Reprobes}. */
+  /** Whether the call is a probe that runs without an order; see {@link Reprobes}. */
   public boolean isReprobe() {
     return again && operation().isProbe();
   }
@@ -56,7 +55,7 @@ public record Call(
     return new Call(id, order, other, orderedMillis, again, failures);
   }
 
-  /** The entry for an outcome that no agent has given. */
+  /** Returns a history entry with an outcome that does not come from an agent. */
   Entry unrun(Outcome outcome) {
     return new Entry(id, order, outcome, new Entry.Times(orderedMillis, 0, 0));
   }

@@ -5,12 +5,12 @@ import java.util.function.BiFunction;
 import org.pcollections.TreePMap;
 
 /**
- * Decides whose turn it is among the resources of an executor. Each lane runs its calls in the
- * order in which they became due, and no lane takes places from another.
+ * Decides which resource of an executor runs a call next. Each lane runs its calls in the order in
+ * which they became due, and has a limit of its own.
  *
- * @param admitted orders that have waited in the DC, and the calls of connections; without a limit
+ * @param admitted orders that have waited in the DC, and calls of remote connections; no limit
  * @param limited probes, and the orders of a DC without a ledger; up to the executor's limit
- * @param recurring up to {@link #MAX_RECURRING}
+ * @param recurring recurring operations; up to {@link #MAX_RECURRING}
  */
 record CallQueues(Lane admitted, Lane limited, Lane recurring) {
   /** The most recurring operations that run at once. Each is a process. */
@@ -27,13 +27,13 @@ record CallQueues(Lane admitted, Lane limited, Lane recurring) {
   /**
    * One queue.
    *
-   * @param due the idle resources with a waiting call, by turn
-   * @param turns the reverse of that
+   * @param due the ids of the idle resources with a waiting call, by position in the queue
+   * @param turns the position of each resource in {@code due}
    */
   record Lane(TreePMap<Long, String> due, TreePMap<String, Long> turns, int running) {
     static final Lane EMPTY = new Lane(TreePMap.empty(), TreePMap.empty(), 0);
 
-    /** A resource that goes on waiting keeps its turn. */
+    /** Updates a resource's entry. A resource that is still waiting keeps its position. */
     private Lane with(String id, boolean waits, int begun) {
       Long turn = turns.get(id);
       if (waits && turn == null) {

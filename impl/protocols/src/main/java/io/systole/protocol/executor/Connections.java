@@ -7,14 +7,14 @@ import io.systole.protocol.executor.ExecutorEffect.SetTimer;
 import io.systole.protocol.executor.ExecutorEffect.Tell;
 import java.util.Optional;
 
-/** The steps at the beginning and at the loss of a connection to a remote node (ADR 65). */
+/** The executor's steps when a connection to a remote node begins or is lost (ADR 65). */
 final class Connections {
 
   private Connections() {}
 
   /**
-   * Only the claims, with their parameters, and the running calls stay. A running call keeps the
-   * next one of its resource waiting, and its result changes nothing but the claim.
+   * Begins a connection. Only the claims, with their parameters, and the running calls are kept. A
+   * running call still blocks its resource's next call, and its result changes only the claim.
    *
    * <p>Spec: ExecutorNode!Joined.
    */
@@ -36,8 +36,9 @@ final class Connections {
   }
 
   /**
-   * A call of an earlier connection has ended. The DC did not know of it, and so could not hold the
-   * next change back, or withdraw it when maintenance began. It now decides again.
+   * Returns waiting orders to the DC after a call of an earlier connection has ended. The DC did
+   * not know of that call, so it could not hold the orders back, or withdraw them when maintenance
+   * began. The DC now decides again.
    *
    * <p>Spec: ExecutorNode!Ended.
    */
@@ -50,7 +51,7 @@ final class Connections {
     return ExecutorMachine.giveUp(draft, resource, changes, Outcome.OUTDATED);
   }
 
-  /** Each order may have begun on the remote node, so it has failed and is not just cancelled. */
+  /** Fails each open order instead of cancelling it: it may have begun on the remote node. */
   static Step<ExecutorState, ExecutorEffect> lost(ExecutorState state, long atMillis) {
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
     for (ManagedResource resource : state.resources().values()) {

@@ -9,26 +9,20 @@ import java.util.Optional;
 /**
  * The record of a call that has ended.
  *
- * @param callId of the {@link Call}
- * @param outcome how it ended
- * @param times when, and how long
+ * @param callId the id of the {@link Call}
  */
 public record Entry(long callId, OperationOrder order, Outcome outcome, Times times) {
 
   /**
-   * When a call ran.
+   * The times of a call.
    *
-   * @param changedMillis when it last ran with another result than before, since 1970
-   * @param queuedMillis how long it waited
-   * @param tookMillis how long it ran
+   * @param changedMillis when the call last ran with a changed result, since 1970
+   * @param queuedMillis how long the call waited
+   * @param tookMillis how long the call ran
    */
   public record Times(long changedMillis, long queuedMillis, long tookMillis) {}
 
-  /**
-   * The same, but {@code changed} no earlier than that.
-   *
-   * @param changedMillis since 1970
-   */
+  /** Returns this entry with a change time of at least {@code changedMillis}, since 1970. */
   Entry changedNotBefore(long changedMillis) {
     return new Entry(
         callId,
@@ -40,7 +34,7 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
             times.tookMillis()));
   }
 
-  /** Whether the resource was not active when the call ended, as the scheduler reads it, too. */
+  /** Whether the result shows the resource as inactive, by the scheduler's rules. */
   public boolean showsStopped() {
     if (outcome.opStatus() != Outcome.DONE) {
       return outcome.opStatus() == Outcome.NO_AGENT && order.operation().isProbe();
@@ -59,7 +53,7 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
     PROMOTED
   }
 
-  /** The state in which the call has left the resource; empty if it failed or is moving away. */
+  /** The resource's state after the call; empty after a failure or {@code migrate_to}. */
   Optional<State> shownState() {
     if (showsStopped()) {
       return Optional.of(State.STOPPED);
@@ -83,7 +77,7 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
         || outcome.rcCode() == OcfResult.DEGRADED_PROMOTED;
   }
 
-  /** The same result, with the call of the entry whose place it takes in the history. */
+  /** Returns this entry with the call id of the entry that it replaces as a parameter. */
   Entry after(Entry replaced) {
     String call = Long.toString(replaced.callId);
     return of(
@@ -91,12 +85,12 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
         SortedCollections.with(order.parameters(), OperationOrder.REPLACED_CALL, call));
   }
 
-  /** The same result, with the parameters of a start. */
+  /** Returns this entry with the agent and the parameters of {@code start}. */
   Entry asStartedBy(OperationOrder start) {
     return new Entry(callId, order.asStartedBy(start), outcome, times);
   }
 
-  /** The same result, of another operation. */
+  /** Returns this entry as the result of another operation. */
   Entry as(String operation) {
     return of(OperationKey.once(operation), order.parameters());
   }

@@ -10,16 +10,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads a host's copy of the state of a remote node's executor. The host needs it while that node
- * does not answer: the DC takes an order that is missing from a history for one that never begins.
+ * Reads a host's copy of the state of a remote node's executor. The host needs the copy while the
+ * remote node does not answer, because the DC assumes that an order that is missing from a history
+ * will never begin.
  */
 public final class ExecutorCopy {
 
   private ExecutorCopy() {}
 
-  /** The copy with an order that is on its way, and so may have begun. */
+  /** Adds an order to the copy that has been sent, and so may have begun. */
   public static ExecutorState presuming(ExecutorState copy, OperationOrder order, long atMillis) {
-    // Under the order's own epoch, calls would be dropped that may have begun by now.
+    // Uses the copy's epoch: a newer epoch would drop calls that may have begun by now.
     return new ExecutorMachine()
         .step(copy, new ExecutorEvent.Ordered(copy.epoch(), order, atMillis))
         .state();
@@ -36,8 +37,8 @@ public final class ExecutorCopy {
   }
 
   /**
-   * The reports that a host has missed between two copies. An order that has left no trace never
-   * began, and is reported as cancelled.
+   * The results that a host has missed between two copies. An order that is missing from the newer
+   * copy never began, and is reported as cancelled.
    */
   public static ImmutableList<Entry> missed(ExecutorState before, ExecutorState now) {
     Stream<Entry> results =
@@ -62,7 +63,7 @@ public final class ExecutorCopy {
         .sorted(Comparator.comparingLong(entry -> entry.times().changedMillis()));
   }
 
-  /** The end of a call that has no entry in a history. */
+  /** Derives the result of a call that has ended without an entry in the history. */
   private static Optional<Entry> end(Call call, ManagedResource now) {
     TransitionKey key = call.order().key();
     if (now.has(key) || results(now).anyMatch(entry -> entry.order().key().equals(key))) {

@@ -17,17 +17,17 @@ public sealed interface ExecutorEffect {
   record RememberResource(String id, Optional<ManagedResource> resource)
       implements ExecutorEffect, Durable {}
 
-  /** Remember whose orders are obeyed, for the same reasons. */
+  /** Store the newest epoch, so that older orders are refused after a restart too. */
   record RememberEpoch(Epoch epoch) implements ExecutorEffect, Durable {}
 
   /**
-   * Remember that an order was taken, for the same reasons.
+   * Store that an order was accepted, so that it does not run again after a restart.
    *
-   * @param callId the call that it became, and the greatest that was given
+   * @param callId the id of the order's call, which is the greatest id so far
    */
   record RememberOrder(TransitionKey key, long callId) implements ExecutorEffect, Durable {}
 
-  /** Remember all orders that count as taken, when one no longer does. */
+  /** Store the whole set of accepted orders, after an order was removed from the set. */
   record RememberReceived(ReceivedOrders received, long lastCallId)
       implements ExecutorEffect, Durable {}
 
@@ -39,14 +39,14 @@ public sealed interface ExecutorEffect {
   record Run(Call call, boolean startedFenceDevice) implements ExecutorEffect {}
 
   /**
-   * The agent of a call may still run for an earlier process. Run this probe, which returns after
-   * it. Then report the call as {@link Outcome#INTERRUPTED}.
+   * An agent that an earlier executor process started may still be running. Run this probe, which
+   * returns after that agent has ended. Then report the call as {@link Outcome#INTERRUPTED}.
    *
-   * @param probe has the id of that call
+   * @param probe a probe with the id of the interrupted call
    */
   record Await(Call probe) implements ExecutorEffect {}
 
-  /** Kill the agent of a call; {@link ExecutorEvent.Ended} still comes. */
+  /** Kill the agent of a call; {@link ExecutorEvent.Ended} still follows. */
   record Kill(long callId) implements ExecutorEffect {}
 
   /** Start the timer for the next run of a recurring call. */
@@ -54,7 +54,7 @@ public sealed interface ExecutorEffect {
 
   record CancelTimer(long callId) implements ExecutorEffect {}
 
-  /** Watch the processes or the unit of a resource, in place of any earlier watch on it. */
+  /** Watch the processes or the systemd unit of a resource, replacing any earlier watch. */
   record Watch(String resource, AgentName agent) implements ExecutorEffect {}
 
   record Unwatch(String resource) implements ExecutorEffect {}
@@ -63,9 +63,9 @@ public sealed interface ExecutorEffect {
   record Tell(Entry entry) implements ExecutorEffect {}
 
   /**
-   * Report a failure that is met by another try. It is in no history.
+   * Report a tolerated failure, which is retried and enters no history.
    *
-   * @param failures how many in a row there are now
+   * @param failures the number of consecutive failures so far
    */
   record TellTolerated(Entry entry, long failures) implements ExecutorEffect {}
 

@@ -7,27 +7,28 @@ import io.systole.kernel.Epoch;
 /** The inputs of a node's executor. */
 public sealed interface ExecutorEvent {
 
-  /** A coordinator has made an epoch known in the group {@code epoch}. */
+  /** A DC has announced an epoch in the group {@code epoch}. */
   record EpochSeen(Epoch epoch) implements ExecutorEvent {}
 
   /**
-   * A coordinator wants something done.
+   * A DC orders an operation.
    *
-   * @param atMillis now, since 1970
+   * @param atMillis the current time, since 1970
    */
   record Ordered(Epoch epoch, OperationOrder order, long atMillis) implements ExecutorEvent {}
 
-  /** A coordinator wants an operation not to be repeated any more. */
+  /** A DC cancels a recurring operation. */
   record CancelOrdered(Epoch epoch, String resource, OperationKey operation)
       implements ExecutorEvent {}
 
-  /** A coordinator wants all that is known of a resource to be forgotten. */
+  /** A DC orders the deletion of a resource's history. */
   record ForgetOrdered(Epoch epoch, TransitionKey key, String resource) implements ExecutorEvent {}
 
   /**
-   * Somebody has removed a failure from the CIB.
+   * A failure was removed from the CIB.
    *
-   * @param changedSeconds its {@code last-rc-change}: all results of a recurring call have one id
+   * @param changedSeconds the failure's {@code last-rc-change}, which is needed because all results
+   *     of a recurring call have the same id
    */
   record FailureCleaned(String resource, long callId, long changedSeconds)
       implements ExecutorEvent {}
@@ -35,8 +36,8 @@ public sealed interface ExecutorEvent {
   /**
    * The agent of a call has ended.
    *
-   * @param startedMillis when it had begun, since 1970
-   * @param tookMillis how long it ran
+   * @param startedMillis when the agent began, since 1970
+   * @param tookMillis how long the agent ran
    */
   record Ended(long callId, Outcome outcome, long startedMillis, long tookMillis)
       implements ExecutorEvent {}
@@ -45,36 +46,36 @@ public sealed interface ExecutorEvent {
   record TimerFired(long callId) implements ExecutorEvent {}
 
   /**
-   * The configuration asks for a watch on these primitives, and on no others.
+   * The configuration asks for a watch on exactly these primitives.
    *
-   * @param resources without the number of an instance
+   * @param resources the ids of the primitives, without instance numbers
    */
   record WatchesWanted(ImmutableSortedSet<String> resources) implements ExecutorEvent {}
 
   /**
-   * A watch reports that a process or the unit of a resource has ended.
+   * A watch reports that a process or the systemd unit of a resource has ended.
    *
-   * @param evidence in words; empty if a new watch has merely found no process
+   * @param evidence a description of the event; empty if a new watch has merely found no process
    */
   record Hinted(String resource, String evidence) implements ExecutorEvent {}
 
   /**
-   * The process of the executor has begun with what an earlier one remembered; no agent that the
-   * earlier one had started runs any more. Anything may have happened to the resources between.
+   * The executor has restarted with its stored state. No agent of the earlier process is still
+   * running. Anything may have happened to the resources meanwhile.
    *
-   * @param atMillis now, since 1970
+   * @param atMillis the current time, since 1970
    */
   record Restarted(long atMillis) implements ExecutorEvent {}
 
   /**
    * On a remote node: a new connection has begun.
    *
-   * @param epoch of its host. It counts even if it is less than an earlier one
-   * @param lastCallId the greatest that the CIB has of this node
+   * @param epoch the host's epoch, which is adopted even if it is less than an earlier epoch
+   * @param lastCallId the greatest call id that the CIB has for this node
    */
   record Joined(Epoch epoch, long lastCallId) implements ExecutorEvent {}
 
-  /** On a host that goes on with its copy of a remote node's state: that node is not reached. */
+  /** On a host, for its copy of a remote node's state: the remote node is unreachable. */
   record ConnectionLost(long atMillis) implements ExecutorEvent {}
 
   /**

@@ -16,7 +16,6 @@ public final class ExecutorInvariants {
 
   private ExecutorInvariants() {}
 
-  /** All of them. */
   public static final Invariants<ExecutorState> ALL =
       Invariants.<ExecutorState>of(
               invariant(
@@ -59,7 +58,7 @@ public final class ExecutorInvariants {
             && all(resource.recurring().values(), again -> holds.test(state, again.call())));
   }
 
-  /** The conditions compare a resource with the epoch and the last call, and with nothing else. */
+  /** The resources to check again. Their invariants depend only on epoch and last call id. */
   private static ExecutorState changedResources(ExecutorState before, ExecutorState after) {
     if (!after.epoch().equals(before.epoch()) || after.lastCallId() < before.lastCallId()) {
       return after;
@@ -114,7 +113,7 @@ public final class ExecutorInvariants {
                     || resource.recurring().containsKey(call.operation()));
   }
 
-  /** Whatever recurs was ordered after every stop that is still to come. */
+  /** Each recurring call was ordered after every stop that has not ended yet. */
   private static boolean nothingRecursBeyondAStop(ManagedResource resource) {
     return all(
         resource.active(),

@@ -30,8 +30,8 @@ import org.pcollections.TreePSet;
 public final class ExecutorJournalCodec {
 
   /**
-   * Entries of resources without a number are of the first format. The second added {@code
-   * <started>}, and the third the claim and the tolerated failures.
+   * The format of resource entries; an entry without a number has format 1. Format 2 added {@code
+   * <started>}, and format 3 the claim and the tolerated failures.
    */
   private static final int FORMAT = 3;
 
@@ -48,21 +48,21 @@ public final class ExecutorJournalCodec {
         .orElseGet(() -> Element.of("resource", "id", effect.id()));
   }
 
-  /** Whose orders are obeyed. */
+  /** Encodes the epoch whose orders are accepted. */
   public static Element of(RememberEpoch effect) {
     return epoch(effect.epoch());
   }
 
-  /** That an order was taken. */
+  /** Encodes that an order was accepted. */
   public static Element of(RememberOrder effect) {
     return Element.of(
         "order", "key", effect.key().toString(), "id", Long.toString(effect.callId()));
   }
 
   /**
-   * The state after {@code remembered} was remembered.
+   * Applies a journal entry to the state.
    *
-   * @throws XmlException if it is not what {@code of} writes
+   * @throws XmlException if the entry is not one that {@code of} writes
    */
   public static ExecutorState recall(ExecutorState state, Element remembered) throws XmlException {
     return switch (remembered.name()) {
@@ -77,7 +77,7 @@ public final class ExecutorJournalCodec {
     };
   }
 
-  /** The whole of {@code state} in elements for {@link #recall}. */
+  /** Encodes the whole state as entries for {@link #recall}. */
   public static ImmutableList<Element> all(ExecutorState state) {
     ImmutableList.Builder<Element> all = ImmutableList.builder();
     all.add(epoch(state.epoch()));
@@ -98,7 +98,7 @@ public final class ExecutorJournalCodec {
     return part.build();
   }
 
-  /** An entry of a remote node for the copy of its host, which also needs the last notification. */
+  /** Adds the last notification to a remote node's journal entry, for its host's copy. */
   public static Element forHost(Element entry, ExecutorState state) {
     return Optional.ofNullable(entry.is("resource") ? state.resources().get(entry.id()) : null)
         .flatMap(resource -> resource.history().notified())
@@ -115,7 +115,7 @@ public final class ExecutorJournalCodec {
         epoch.coordinator().value());
   }
 
-  /** All orders that count as taken. */
+  /** Encodes the whole set of accepted orders. */
   public static Element of(RememberReceived effect) {
     ReceivedOrders received = effect.received();
     return Element.builder("received")
@@ -221,7 +221,7 @@ public final class ExecutorJournalCodec {
         .orElseThrow(() -> wrong(element, "has the claim '" + word + "'"));
   }
 
-  /** The first two formats have no claim. A demotion that has failed may leave the role. */
+  /** Derives the claim, which formats 1 and 2 lack. A failed demotion may stay promoted. */
   private static LocalClaim claimFromHistory(ManagedResource resource) {
     boolean internal = resource.agent().isFenceDevice() || resource.agent().isConnection();
     if (internal || (!resource.isHeld() && resource.started().isEmpty())) {
@@ -236,7 +236,7 @@ public final class ExecutorJournalCodec {
     return resource.running().map(Call::order).map(claim::during).orElse(claim);
   }
 
-  /** The first format has no {@code <started>}. The last operation shows what was started. */
+  /** Format 1 has no {@code <started>}, so the last operation supplies the parameters. */
   private static ManagedResource withStartFromHistory(ManagedResource resource) {
     Optional<OperationOrder> last = resource.history().last().map(Entry::order);
     boolean runs =
@@ -294,7 +294,7 @@ public final class ExecutorJournalCodec {
         .build();
   }
 
-  /** Stands where the name of a coordinator is not needed. */
+  /** A placeholder for epochs whose DC does not matter. */
   private static final NodeName NOBODY = new NodeName("-");
 
   private static Element outcome(Outcome outcome) {

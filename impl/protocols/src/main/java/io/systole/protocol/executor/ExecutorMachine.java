@@ -48,7 +48,7 @@ import java.util.Optional;
 public final class ExecutorMachine
     implements Machine<ExecutorState, ExecutorEvent, ExecutorEffect> {
 
-  /** A recurring call whose first run is further away is confirmed at once, so the DC can rest. */
+  /** A recurring call with a longer start delay is confirmed at once, so no DC waits. */
   static final long MAX_AWAITED_DELAY_MILLIS = 30_000;
 
   @Override
@@ -108,7 +108,7 @@ public final class ExecutorMachine
     return draft.step();
   }
 
-  /** The first run reports only another result than the expected one, as each later run does. */
+  /** Reports the expected result in advance. The first run then reports only a change. */
   static ManagedResource confirmed(ExecutorStepBuilder draft, ManagedResource resource, Call call) {
     Entry entry = call.unrun(new Outcome(call.order().key().targetRc(), Outcome.DONE, ""));
     draft.act(new Tell(entry));
@@ -152,7 +152,7 @@ public final class ExecutorMachine
       return Step.refuse(state, ExecutorRefusal.NOTHING_TO_CANCEL);
     }
     ExecutorStepBuilder draft = adopt(state, event.epoch());
-    // The new epoch may just have voided all that was known.
+    // Adopting the new epoch may just have removed the resource.
     draft
         .known(event.resource())
         .map(resource -> cease(draft, resource, event.operation()))
@@ -185,7 +185,7 @@ public final class ExecutorMachine
     return draft.step();
   }
 
-  /** A monitor that has failed begins a new interval, so that the clean-up's probe comes first. */
+  /** A failed monitor also restarts its interval, so that the clean-up's probe runs first. */
   private static void forgetFailure(
       ExecutorStepBuilder draft, ManagedResource resource, Entry failure) {
     draft.put(resource.withoutFailure(failure));
@@ -232,7 +232,7 @@ public final class ExecutorMachine
     return draft.step();
   }
 
-  /** Earlier monitors that expect an active resource would count its absence as a new failure. */
+  /** Ends earlier monitors that expect an active resource: they would report a new failure. */
   private static ManagedResource ceaseOutdated(
       ExecutorStepBuilder draft, ManagedResource resource, Call probe) {
     ManagedResource left = resource;
@@ -283,7 +283,7 @@ public final class ExecutorMachine
       for (Recurrence recurrence : resource.recurring().values()) {
         if (recurrence.call().id() == callId && !resource.isActive(callId)) {
           ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
-          // A first run has waited for its start-delay, and a new DC has taken it over meanwhile.
+          // A first run has waited for its start-delay, so it adopts the epoch of any new DC.
           Call call = recurrence.call();
           draft.put(resource.queue(call.again() ? call : call.under(state.epoch())));
           return draft.step();
@@ -325,7 +325,7 @@ public final class ExecutorMachine
     if (call.operation().canBeRepeated()) {
       Call anew = call.operation().isRecurring() ? call : call.withFailures(0);
       ManagedResource queued = resource.idle().queueFirst(anew);
-      // It has to begin anew, which is not for a coordinator that was replaced meanwhile to order.
+      // The call has to begin again, which is not allowed if its DC has been replaced.
       boolean obeyed = call.again() || call.epoch().equals(draft.state().epoch());
       return obeyed ? queued : giveUp(draft, queued, ImmutableList.of(anew), Outcome.SUPERSEDED);
     }
@@ -335,7 +335,7 @@ public final class ExecutorMachine
     return resource.idle().with(resource.history().with(entry));
   }
 
-  /** Obeys {@code epoch} from now on; what an older one had ordered and has not begun is void. */
+  /** Adopts {@code epoch}, and cancels the orders of older epochs that have not begun. */
   private static ExecutorStepBuilder adopt(ExecutorState state, Epoch epoch) {
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
     if (epoch.equals(state.epoch())) {
@@ -363,7 +363,7 @@ public final class ExecutorMachine
     for (Call call : superseded) {
       draft.act(new Tell(call.unrun(why)));
       if (call.operation().isRecurring()) {
-        // The result of an earlier order would show it as recurring, so no DC would order it again.
+        // An earlier result would show the operation as recurring, so no DC would order it again.
         left = left.cease(call.operation()).with(left.history().without(call.operation()));
       }
     }
@@ -381,7 +381,7 @@ public final class ExecutorMachine
     return left.with(left.history().withoutRecurring());
   }
 
-  /** The operation recurs no more; if it is under way it is killed, since it changes nothing. */
+  /** Cancels a recurring operation. A running agent is killed, since it changes nothing. */
   private static ManagedResource cease(
       ExecutorStepBuilder draft, ManagedResource resource, OperationKey operation) {
     Recurrence recurrence = resource.recurring().get(operation);
@@ -390,7 +390,7 @@ public final class ExecutorMachine
     }
     long callId = recurrence.call().id();
     if (!recurrence.call().again()) {
-      // The DC waits for its first result.
+      // The DC is still waiting for the call's first result.
       draft.act(new Tell(recurrence.call().unrun(Outcome.CEASED)));
     }
     ManagedResource left = resource.cease(operation);

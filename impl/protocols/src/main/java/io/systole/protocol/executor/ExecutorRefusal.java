@@ -4,13 +4,13 @@ import io.systole.kernel.Refusal;
 
 /** Why an executor did not act on an event. */
 public enum ExecutorRefusal implements Refusal {
-  /** A coordinator with a greater epoch is known. */
+  /** A DC with a greater epoch is known. */
   STALE_EPOCH,
 
-  /** The coordinator itself has begun a later transition since. */
+  /** The same DC has already begun a later transition. */
   STALE_TRANSITION,
 
-  /** This very order was taken before. */
+  /** The order has already been accepted. */
   ALREADY_ORDERED,
 
   /** Too many orders wait for this resource. */
@@ -19,13 +19,13 @@ public enum ExecutorRefusal implements Refusal {
   /** Too many resources are known. */
   TOO_MANY_RESOURCES,
 
-  /** No such operation recurs. */
+  /** The resource has no such recurring operation. */
   NOTHING_TO_CANCEL,
 
-  /** No such call runs. */
+  /** No running call has this id. */
   UNKNOWN_CALL,
 
-  /** No such call waits for its time. */
+  /** No call with this id is waiting for its timer. */
   UNKNOWN_TIMER,
 
   /** The watch that a hint came from has ended. */

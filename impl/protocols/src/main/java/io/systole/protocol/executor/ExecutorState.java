@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * All that a node's executor knows.
+ * The state of a node's executor.
  *
- * @param epoch the greatest that was seen; orders of a lesser one are refused
- * @param lastCallId the greatest {@link Call#id} that was given
- * @param limit how many calls may run at one time for which no DC has kept a place
- * @param resources by id
+ * @param epoch the greatest epoch seen; orders of a lesser epoch are refused
+ * @param lastCallId the greatest {@link Call#id} assigned so far
+ * @param limit the most concurrent calls among those that no DC has counted against its own limit
+ * @param resources the resources by id
  */
 public record ExecutorState(
     Epoch epoch,
@@ -21,10 +21,10 @@ public record ExecutorState(
     ResourceTable resources,
     Watches watches) {
 
-  /** Orders of one resource that may wait; a coordinator has few under way for each. */
+  /** The most orders that may wait for one resource. A DC sends only a few at a time. */
   public static final int MAX_WAITING = 64;
 
-  /** Resources of one node that are kept track of. */
+  /** The most resources that one executor tracks. */
   public static final int MAX_RESOURCES = 100_000;
 
   /** An executor that knows nothing yet. */
@@ -39,7 +39,7 @@ public record ExecutorState(
     }
   }
 
-  /** How many calls run. */
+  /** The number of running calls. */
   public long running() {
     return resources.queues().running();
   }
@@ -54,7 +54,7 @@ public record ExecutorState(
     return resources.values().stream().filter(ManagedResource::isDue).count();
   }
 
-  /** Whether operations run or wait that are done once, and whose end somebody waits for. */
+  /** Whether a non-recurring operation other than a reprobe is running or waiting. */
   public boolean isBusy() {
     return resources.values().stream()
         .flatMap(resource -> resource.active().stream())
@@ -68,7 +68,7 @@ public record ExecutorState(
         .anyMatch(Call::isReprobe);
   }
 
-  /** The resource of which {@code callId} runs. */
+  /** The resource whose running call has this id. */
   public Optional<ManagedResource> running(long callId) {
     for (ManagedResource resource : resources.ofCall(callId)) {
       if (resource.running().isPresent() && resource.running().get().id() == callId) {
@@ -78,7 +78,7 @@ public record ExecutorState(
     return Optional.empty();
   }
 
-  /** The monitor that a hint about this resource would run; empty if it is not watched. */
+  /** The monitor that a hint about this resource would run; empty for an unwatched resource. */
   public Optional<Call> watchedBy(String resource) {
     return Optional.ofNullable(resources.get(resource)).flatMap(watches::monitor);
   }
@@ -108,12 +108,12 @@ public record ExecutorState(
     return new ExecutorState(epoch, lastCallId, limit, received, changed, watches);
   }
 
-  /** With one more order taken; its call is the last. */
+  /** Records an accepted order. Its call gets the new {@code lastCallId}. */
   ExecutorState took(TransitionKey key) {
     return new ExecutorState(epoch, lastCallId + 1, limit, received.with(key), resources, watches);
   }
 
-  /** The next call has a greater id than this. */
+  /** Sets the last call id. The next call gets a greater id. */
   public ExecutorState withLastCall(long callId) {
     return new ExecutorState(epoch, callId, limit, received, resources, watches);
   }

@@ -13,8 +13,8 @@ import io.systole.protocol.executor.ExecutorEffect.Run;
 import java.util.Optional;
 
 /**
- * One step in the making. When it is done, calls that may run are run, and what has to be
- * remembered stands before all else.
+ * Builds one step of the executor. At the end it starts the calls that may run, and puts the
+ * effects that store state before all other effects.
  */
 final class ExecutorStepBuilder {
 
@@ -37,7 +37,7 @@ final class ExecutorStepBuilder {
     return Optional.ofNullable(state.resources().get(id));
   }
 
-  /** The resource of that id, which is managed by that agent from now on. */
+  /** Returns the resource with this id, or a new resource, set to use {@code agent}. */
   ManagedResource resource(String id, AgentName agent) {
     ManagedResource resource = state.resources().get(id);
     return resource == null ? ManagedResource.unknown(id, agent) : resource.with(agent);
@@ -48,19 +48,19 @@ final class ExecutorStepBuilder {
     remember.add(new RememberEpoch(epoch));
   }
 
-  /** Takes an order; its call is the state's last. */
+  /** Accepts an order. Its call gets the state's new {@code lastCallId}. */
   void take(OperationOrder order) {
     state = state.took(order.key());
     remember.add(new RememberOrder(order.key(), state.lastCallId()));
   }
 
-  /** An order with this key will be taken once more. */
+  /** Allows an order with this key to be accepted once more. */
   void takeAgain(TransitionKey key) {
     orderReleased |= state.received().has(key);
     state = state.with(state.received().without(key));
   }
 
-  /** No order counts as taken. The next call has a greater id than this. */
+  /** Forgets all accepted orders. The next call's id is greater than {@code lastCallId}. */
   void forgetOrders(long lastCallId) {
     orderReleased = true;
     state = state.with(ReceivedOrders.NOTHING).withLastCall(lastCallId);

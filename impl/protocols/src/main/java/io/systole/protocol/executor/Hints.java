@@ -25,7 +25,7 @@ final class Hints {
     return draft.step();
   }
 
-  /** The monitor takes its place behind the other operations of the resource. */
+  /** Queues the resource's monitor behind the other operations of the resource. */
   static Step<ExecutorState, ExecutorEffect> hinted(ExecutorState state, Hinted event) {
     Optional<Call> monitor = state.watchedBy(event.resource());
     if (monitor.isEmpty()) {
@@ -48,8 +48,8 @@ final class Hints {
   }
 
   /**
-   * Settles the hint that a recurring call has answered. Returns whether the call has to run again
-   * at once, because it may have looked too early.
+   * Clears the hint that a monitor's result has answered. Returns true instead if the monitor has
+   * to run again at once, because it began before the hint and may have missed the failure.
    */
   static boolean answered(ExecutorStepBuilder draft, Entry result) {
     String id = result.order().resource();
@@ -64,14 +64,14 @@ final class Hints {
     return again;
   }
 
-  /** A monitor that is tried again soon needs no hint. */
+  /** Drops the hint of a monitor that will be retried soon anyway. */
   static void drop(ExecutorStepBuilder draft, String resource, Call monitor) {
     if (draft.state().watchedBy(resource).filter(call -> call.id() == monitor.id()).isPresent()) {
       draft.put(draft.state().watches().without(resource));
     }
   }
 
-  /** A failure names the hint that came before it. */
+  /** Adds the evidence of a preceding hint to the exit reason of a failure. */
   static Entry explained(Watches watches, Entry result) {
     return watches
         .evidence(result.order().resource())
@@ -82,7 +82,7 @@ final class Hints {
         .orElse(result);
   }
 
-  /** Lets the watch of a resource follow its monitor. Spec: MonitorsNode!GoOn. */
+  /** Updates a resource's watch when its monitor changes. Spec: MonitorsNode!GoOn. */
   static void follow(ExecutorStepBuilder draft, ExecutorState before, String id) {
     Optional<Call> was = before.watchedBy(id);
     Optional<Call> is = draft.state().watchedBy(id);

@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 /**
  * The history of a resource on a node, as the CIB shows it.
  *
- * @param last what was last done once
- * @param recurring the last good result of each operation that recurs
- * @param failure what last ended in another way than expected
- * @param notified the last notification that has ended. The journal does not keep it
+ * @param last the result of the last non-recurring operation
+ * @param recurring the last good result of each recurring operation
+ * @param failure the last result that differed from the expected result
+ * @param notified the last notification that has ended; not stored in the journal
  */
 public record History(
     Optional<Entry> last,
@@ -37,14 +37,14 @@ public record History(
     return last.isEmpty() && recurring.isEmpty() && failure.isEmpty();
   }
 
-  /** Whether no operation has run once since the last failure. */
+  /** Whether there is a failure with no non-recurring operation after it. */
   public boolean endsWithFailure() {
     return failure
         .filter(failed -> last.filter(later -> later.callId() > failed.callId()).isEmpty())
         .isPresent();
   }
 
-  /** With one more entry in its place. */
+  /** Adds a result as the last operation, recurring result, failure or notification. */
   History with(Entry entry) {
     OperationKey operation = entry.order().operation();
     if (operation.isNotification()) {

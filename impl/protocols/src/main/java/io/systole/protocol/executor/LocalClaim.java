@@ -6,8 +6,9 @@ import io.systole.kernel.Task;
 import java.util.Locale;
 
 /**
- * The highest role that a resource may have on an executor's node. Unlike the history, it outlasts
- * a clean-up, an orderly stop of the daemons and a new connection. It ends with the node's power.
+ * The highest role that a resource may have on an executor's node. Unlike the history, the claim
+ * survives a clean-up, an orderly stop of the daemons and a new connection. It ends when the node
+ * loses power.
  *
  * <p>Spec: the field {@code claim} of ExecutorNode.
  */
@@ -16,10 +17,10 @@ public enum LocalClaim {
   STARTED,
   PROMOTED;
 
-  /** The attribute of an {@code <lrm_resource>} that has no result to show its claim. */
+  /** The attribute of {@code <lrm_resource>} for a claim that its results do not show. */
   public static final String ATTRIBUTE = "claim";
 
-  /** As in the CIB and in the journal. */
+  /** The spelling in the CIB and in the journal. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
@@ -47,7 +48,7 @@ public enum LocalClaim {
         : this;
   }
 
-  /** Only a probe lowers a claim. A monitor that fails may have found the resource. */
+  /** Only a probe lowers a claim. After a failed monitor the resource may be active. */
   private LocalClaim afterMonitor(Entry entry) {
     Outcome outcome = entry.outcome();
     boolean done = outcome.opStatus() == Outcome.DONE;

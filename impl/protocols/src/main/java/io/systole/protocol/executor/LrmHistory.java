@@ -28,15 +28,15 @@ public final class LrmHistory {
   private static final String META = "CRM_meta_";
   private static final String TIMEOUT = "CRM_meta_timeout";
 
-  /** The last is the address of a bundle's replica. */
+  /** Parameters that the cluster adds. {@code pcmk_external_ip} is a bundle replica's address. */
   private static final ImmutableSet<String> ADDED_BY_THE_CLUSTER =
       ImmutableSet.of("crm_feature_set", "id", "pcmk_external_ip");
 
   private LrmHistory() {}
 
   /**
-   * All that is known, with what waits or runs for the first time as pending. A resource whose last
-   * result does not show its claim has that in an attribute.
+   * Returns the histories of all resources. Calls without a first result are shown as pending. If a
+   * resource's last result does not show its claim, the claim is added as an attribute.
    */
   public static Element resources(ExecutorState state, NodeName node) {
     Element.Builder all = Element.builder("lrm_resources");
@@ -58,7 +58,7 @@ public final class LrmHistory {
     return all.build();
   }
 
-  /** A later call that ends the monitors shows by itself that the failed one has ended. */
+  /** The id of a failed monitor that was cancelled, unless a later call already implies that. */
   private static Optional<String> cancelledCall(ManagedResource resource) {
     History history = resource.history();
     return history
@@ -89,8 +89,8 @@ public final class LrmHistory {
   }
 
   /**
-   * One result: the {@code <lrm_resource>} with the entries that it leaves, one each for what it is
-   * and for that it failed. What leaves none (a notification, what never ran) has no children.
+   * Returns the {@code <lrm_resource>} for one result, with its entry and, if it failed, a failure
+   * entry. For a notification or a cancelled call the element has no children.
    */
   public static Element result(Entry entry, NodeName node) {
     OperationOrder order = entry.order();
@@ -108,7 +108,7 @@ public final class LrmHistory {
     return resource(order.resource(), order.agent(), ImmutableList.of(pendingEntry(entry, node)));
   }
 
-  /** It has an id of its own, so that the last known state stays beside it. */
+  /** A pending entry has an id of its own, so that it does not replace the last result. */
   private static Element pendingEntry(Entry entry, NodeName node) {
     OperationOrder order = entry.order();
     return operation(order.resource() + "_pending_" + order.operation(), entry, node);
@@ -121,15 +121,15 @@ public final class LrmHistory {
         .orElse(resource);
   }
 
-  /** By this the scheduler knows a guest's machine after both have left the configuration. */
+  /** Names a guest's container, which the scheduler needs once both are deleted from the CIB. */
   private static Element contained(Element resource, OperationOrder order) {
     String container = order.parameters().get(META + "container");
     return container == null ? resource : resource.with("container", container);
   }
 
   /**
-   * The digest by which a scheduler sees that a resource's parameters have changed since an
-   * operation: of those of the resource, and of the timeout for what recurs.
+   * The digest by which the scheduler detects changed parameters. It covers the resource's
+   * parameters, and for a recurring operation also the timeout.
    */
   public static String digest(OperationOrder order) {
     return digest(order.parameters(), order.operation().isRecurring());

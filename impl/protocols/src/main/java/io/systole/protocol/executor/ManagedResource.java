@@ -17,12 +17,11 @@ import java.util.stream.Stream;
  * A resource as this node's executor knows it.
  *
  * @param waiting calls in the order in which they will run
- * @param running the one call that runs
- * @param unwanted whether the running call's result is of no interest any more
- * @param recurring the calls that recur, whether they run, wait, or rest until their time
- * @param started the order that started what runs now, or that found it. A stop has to use its
- *     agent and parameters, whatever the configuration has by then: only they name the address or
- *     mount that is up.
+ * @param unwanted whether the running call's result is no longer needed
+ * @param recurring the recurring calls, whether running, queued or waiting for their timer
+ * @param started the order that started the active resource, or the probe that found it. A stop
+ *     must use this order's agent and parameters even if the configuration has changed, because
+ *     only they name the address or mount that is up.
  */
 @RecordBuilder
 public record ManagedResource(
@@ -56,7 +55,7 @@ public record ManagedResource(
         || Iterables.any(recurring.values(), again -> again.call().order().key().equals(key));
   }
 
-  /** The call that runs, then those that wait. */
+  /** The running call, followed by the waiting calls. */
   ImmutableList<Call> active() {
     if (running.isEmpty()) {
       return waiting;
@@ -76,7 +75,7 @@ public record ManagedResource(
     return Iterables.any(active(), call -> call.id() == callId);
   }
 
-  /** The order by which the node holds a connection that has not failed since, if it does. */
+  /** The order that established this node's connection to a remote node, if it is still up. */
   public Optional<OperationOrder> connection() {
     return history
         .last()
@@ -89,7 +88,7 @@ public record ManagedResource(
             order -> !order.operation().isStop() && order.operation().task() != Task.MIGRATE_TO);
   }
 
-  /** Whether there is nothing that anybody would miss. */
+  /** Whether the resource has no state left and can be dropped. */
   boolean isForgettable() {
     return waiting.isEmpty()
         && running.isEmpty()
@@ -99,7 +98,7 @@ public record ManagedResource(
         && claim == LocalClaim.NONE;
   }
 
-  /** Whether the last thing done to it, if it is a fence device, was to start it. */
+  /** Whether this is a fence device whose last operation was a successful start. */
   public boolean isStartedFenceDevice() {
     return agent.isFenceDevice()
         && history
@@ -109,8 +108,8 @@ public record ManagedResource(
   }
 
   /**
-   * Whether the node may hold the resource: it does unless the last thing done was a stop that
-   * succeeded or a probe that found nothing. A fence device is nothing that a node holds.
+   * Whether the resource may be active on the node: a call is changing it, or its last result does
+   * not show it as stopped. Always false for a fence device.
    */
   public boolean isHeld() {
     if (agent.isFenceDevice()) {
@@ -120,7 +119,7 @@ public record ManagedResource(
         || history.last().filter(entry -> !entry.showsStopped()).isPresent();
   }
 
-  /** Whether a call waits that makes the resource count as {@link #isHeld held} when it begins. */
+  /** Whether a waiting call will make the resource {@link #isHeld held} when it begins. */
   boolean isDue() {
     return !agent.isFenceDevice() && waiting.stream().anyMatch(ManagedResource::changes);
   }
@@ -155,7 +154,8 @@ public record ManagedResource(
   }
 
   /**
-   * Without calls and history, so that it is probed. A claim keeps its parameters.
+   * Drops the calls and the history, so that the DC probes the resource. A claim is kept with its
+   * parameters.
    *
    * <p>Spec: {@code OnlyClaim} of ExecutorNode and of ParametersNode.
    */
@@ -165,12 +165,12 @@ public record ManagedResource(
         .withStarted(started.filter(_ -> claim != LocalClaim.NONE));
   }
 
-  /** This call runs, and nobody wants its result. */
+  /** Marks {@code call} as running, with a result that is not needed. */
   ManagedResource awaiting(Call call) {
     return withRunning(Optional.of(call)).withUnwanted(true);
   }
 
-  /** This call takes the place of the running one. */
+  /** Replaces the running call. */
   ManagedResource running(Call call) {
     return withRunning(Optional.of(call)).withUnwanted(false);
   }
@@ -191,7 +191,7 @@ public record ManagedResource(
     return withWaiting(ImmutableList.<Call>builder().add(call).addAll(waiting).build());
   }
 
-  /** Its first waiting call runs. */
+  /** Starts the first waiting call. */
   ManagedResource run() {
     Call call = waiting.getFirst();
     OperationKey operation = call.operation();
@@ -213,8 +213,9 @@ public record ManagedResource(
 
   /**
    * Returns the history entry for a result. A reload is recorded as the start or promotion that led
-   * to the current role. A demotion or migration keeps the proof that an older failure was
-   * recovered from. A probe that finds the resource has the parameters with which it was started.
+   * to the current role. A demotion or migration keeps the id of the call that it replaces, which
+   * proves the recovery from an older failure. A probe that finds the resource gets the start's
+   * parameters.
    */
   Entry recorded(Entry entry) {
     if (entry.order().operation().isProbe() && entry.outcome().findsActive()) {
@@ -241,7 +242,7 @@ public record ManagedResource(
         : entry;
   }
 
-  /** Whether a probe has found nothing, but with other parameters than those of the last start. */
+  /** Whether a probe found nothing, but used other parameters than the last start. */
   boolean mayRunAsStarted(Entry entry) {
     OperationOrder probe = entry.order();
     return probe.operation().isProbe()
@@ -254,8 +255,8 @@ public record ManagedResource(
   }
 
   /**
-   * The running probe is repeated with the parameters of the last start. Its order takes the place
-   * of that start.
+   * Repeats the running probe with the parameters of the last start. The repeated probe's order
+   * becomes {@code started}.
    */
   ManagedResource probeAsStarted() {
     Call probe = running.orElseThrow();
@@ -272,8 +273,8 @@ public record ManagedResource(
   }
 
   /**
-   * Its running call has ended. The parameters of the start are given up if their probe fails,
-   * since they may name a program that is gone.
+   * Records the result of the running call. The start's parameters are dropped if a probe with them
+   * fails, since they may name a program that is gone.
    *
    * <p>Spec: ParametersNode!Ended.
    */
@@ -295,7 +296,7 @@ public record ManagedResource(
     return operation.isReload() ? ended.withStarted(Optional.of(entry.order())) : ended;
   }
 
-  /** An operation that still fails reports that again, since its failure is not on record. */
+  /** Removes the failure. A recurring operation that still fails will report it again. */
   ManagedResource withoutFailure(Entry failure) {
     ManagedResource cleaned = with(history.withoutFailure());
     return Optional.ofNullable(recurring.get(failure.order().operation()))
@@ -308,7 +309,7 @@ public record ManagedResource(
     return withRunning(Optional.empty()).withUnwanted(false);
   }
 
-  /** The running call's result is of no interest any more. */
+  /** Marks the running call's result as no longer needed. */
   ManagedResource disown() {
     return withUnwanted(true);
   }
@@ -318,7 +319,7 @@ public record ManagedResource(
         SortedCollections.with(recurring, recurrence.call().operation(), recurrence));
   }
 
-  /** The operation does not recur any more; a run that waited is dropped. */
+  /** Cancels a recurring operation, and drops its waiting run. */
   ManagedResource cease(OperationKey operation) {
     return withWaiting(only(call -> !call.operation().equals(operation)))
         .withRecurring(SortedCollections.without(recurring, operation));

@@ -4,10 +4,10 @@ import io.systole.kernel.Task;
 import java.util.Comparator;
 
 /**
- * Which operation of a resource: what is done, and how often.
+ * Identifies an operation of a resource by its task and interval.
  *
- * @param name {@code start}, {@code monitor}, ...
- * @param intervalMillis between two runs; 0 for what is done once
+ * @param name the task, such as {@code start} or {@code monitor}
+ * @param intervalMillis the time between two runs; 0 for a non-recurring operation
  */
 public record OperationKey(String name, long intervalMillis) implements Comparable<OperationKey> {
 
@@ -33,14 +33,13 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
     return intervalMillis > 0;
   }
 
-  /** Whether a resource is to be stopped by it. */
   public boolean isStop() {
     return task() == Task.STOP && !isRecurring();
   }
 
   /**
-   * Whether the resource leaves the role that its recurring operations expect, so that these would
-   * report a failure. A connection stays up, and watched, until the stop after its migration.
+   * Whether this operation ends the resource's role, so that its recurring operations would report
+   * a failure. A remote connection stays up and monitored until the stop after its migration.
    */
   public boolean endsRecurring(boolean ofConnection) {
     return !isRecurring()
@@ -54,27 +53,27 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
     return task() == Task.START || task() == Task.MIGRATE_FROM;
   }
 
-  /** Whether it gives new parameters to a resource that goes on running. */
+  /** Whether the operation gives new parameters to a resource that keeps running. */
   public boolean isReload() {
     return task().reloads();
   }
 
-  /** Whether it looks at the resource before anything is known of it. */
+  /** Whether the operation is a non-recurring monitor. */
   public boolean isProbe() {
     return task() == Task.MONITOR && !isRecurring();
   }
 
-  /** Whether it is a probe or a recurring monitor. */
+  /** Whether the operation is a probe or a recurring monitor. */
   boolean isMonitor() {
     return task() == Task.MONITOR;
   }
 
-  /** Whether it is a notification, of which no history is kept. */
+  /** Whether the operation is a notification, which enters no history. */
   public boolean isNotification() {
     return task() == Task.NOTIFY;
   }
 
-  /** Whether a run that was cut short can be begun again: it changes nothing, or ends in a stop. */
+  /** Whether an interrupted run can safely be repeated: it changes nothing, or is a stop. */
   public boolean canBeRepeated() {
     return isRecurring() || task() == Task.MONITOR || task() == Task.STOP;
   }

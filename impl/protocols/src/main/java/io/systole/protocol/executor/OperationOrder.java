@@ -12,11 +12,11 @@ import io.systole.xml.XmlException;
 import java.util.TreeMap;
 
 /**
- * A coordinator's order to run an operation on a resource, once or repeatedly.
+ * A DC's order to run an operation on a resource, once or repeatedly.
  *
- * @param key names the order; the same key is the same order, however often it is delivered
+ * @param key identifies the order, however often the order is delivered
  * @param resource the id under which the resource is known on this node
- * @param parameters of the resource, and {@code CRM_meta_*} of the operation
+ * @param parameters the resource's parameters, and the operation's {@code CRM_meta_*}
  */
 public record OperationOrder(
     TransitionKey key,
@@ -32,8 +32,8 @@ public record OperationOrder(
   public static final String LAST_REMOTE_CALL = "CRM_meta_last_remote_call";
 
   /**
-   * Of a recorded demotion or migration: the id of the call that had promoted or started. The
-   * executor adds it, and its journal has it under this name.
+   * A parameter of a recorded demotion or migration: the id of the earlier promotion or start. The
+   * executor adds the parameter, and its journal uses this name.
    */
   static final String REPLACED_CALL = "CRM_meta_promotion_call";
 
@@ -43,16 +43,16 @@ public record OperationOrder(
    */
   public static final String ADMITTED = "CRM_meta_admitted";
 
-  /** The value of {@link #ADMITTED} in a call whose host has an executor for the remote node. */
+  /** The value of {@link #ADMITTED} from a host that runs an executor for the remote node. */
   public static final String BY_HOST = "host";
 
   private static final String AS_STARTED = "CRM_meta_" + LedgerMarks.AS_STARTED;
 
-  /** By these an agent knows which instance of a unique clone is meant. */
+  /** The parameters that identify an instance of a unique clone to its agent. */
   private static final ImmutableSet<String> OF_INSTANCE =
       ImmutableSet.of("CRM_meta_clone", "CRM_meta_clone_max", "CRM_meta_globally_unique");
 
-  /** Longer ids are refused: no file system would keep them, and no reader would read them. */
+  /** Longer resource ids are refused: no file system could store them. */
   public static final int MAX_ID_LENGTH = 255;
 
   /**
@@ -96,8 +96,8 @@ public record OperationOrder(
   }
 
   /**
-   * This order for a resource that another order has started: with the agent and the parameters of
-   * that one, and with what belongs to this operation.
+   * Returns this order with the agent and the resource parameters of {@code start}. The operation's
+   * meta attributes stay those of this order.
    */
   OperationOrder asStartedBy(OperationOrder start) {
     TreeMap<String, String> both = new TreeMap<>();
@@ -116,7 +116,7 @@ public record OperationOrder(
         key, resource, start.agent, operation, ImmutableSortedMap.copyOf(both));
   }
 
-  /** Whether it is about what the last start has brought up, whatever is configured since. */
+  /** Whether the order must use the last start's parameters instead of the configured ones. */
   boolean isAboutLastStart() {
     return operation.isStop() || parameters.containsKey(AS_STARTED);
   }
@@ -125,22 +125,22 @@ public record OperationOrder(
     return name.startsWith("CRM_meta_") || name.equals("crm_feature_set");
   }
 
-  /** Whether the node holds more of the resource afterwards, which no other node may then. */
+  /** Whether the operation starts or promotes a resource, which other nodes then must not do. */
   public boolean activates() {
     return !agent.isFenceDevice() && (operation.isStart() || operation.name().equals("promote"));
   }
 
-  /** The greatest id of a call that the CIB has of the remote node which this order is about. */
+  /** The greatest call id that the CIB has for the remote node that this order concerns. */
   public long lastRemoteCall() {
     return known(LAST_REMOTE_CALL);
   }
 
-  /** Whether it runs at once, because it has waited for its place in the DC. */
+  /** Whether the order runs at once, because the DC has counted it against the limit. */
   boolean isAdmitted() {
     return parameters.getOrDefault(ADMITTED, "").equals("true") || isAdmittedByHost();
   }
 
-  /** Whether it comes from a host that takes a cancelled call for a failed one. */
+  /** Whether the order comes from a host that treats a cancelled call as failed. */
   boolean isAdmittedByHost() {
     return parameters.getOrDefault(ADMITTED, "").equals(BY_HOST);
   }
@@ -151,7 +151,7 @@ public record OperationOrder(
     return asked > 0 ? asked : DEFAULT_TIMEOUT_MILLIS;
   }
 
-  /** The response to its failures. A connection that has failed is lost, so it tolerates none. */
+  /** The policy for failures. A failed remote connection is lost, so it tolerates none. */
   public FailurePolicy policy() {
     return FailurePolicy.ofOrder(
         operation.name(),

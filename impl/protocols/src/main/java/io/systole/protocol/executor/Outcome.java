@@ -7,12 +7,13 @@ import io.systole.kernel.OcfResult;
 import java.util.Optional;
 
 /**
- * How an operation ended, in the numbers of the CIB.
+ * The result of an operation, with the codes that the CIB uses.
  *
  * @param rcCode the agent's exit code
  * @param opStatus the execution status; 0 if the agent ran to its end
- * @param exitReason in words, for the administrator, or empty
- * @param restartParameters those that no reload can change; empty if no reload is known
+ * @param exitReason an explanation for the administrator, or empty
+ * @param restartParameters the parameters that a reload cannot change; empty if the agent is not
+ *     known to support a reload
  */
 public record Outcome(
     int rcCode,
@@ -23,28 +24,28 @@ public record Outcome(
   /** {@link #opStatus} of an agent that ended by itself. */
   public static final int DONE = OperationRecord.DONE;
 
-  /** {@link #opStatus} of what was given up before it began. */
+  /** {@link #opStatus} of an operation that was cancelled before it began. */
   public static final int CANCELLED = OperationRecord.CANCELLED;
 
-  /** {@link #opStatus} of what could not be carried out. */
+  /** {@link #opStatus} of an operation that could not be carried out. */
   public static final int ERROR = OperationRecord.ERROR;
 
-  /** {@link #opStatus} of what has no agent. */
+  /** {@link #opStatus} of an operation whose agent is not installed. */
   static final int NO_AGENT = OperationRecord.NOT_INSTALLED;
 
   /** {@link #opStatus} of an operation whose remote node was not reached. */
   static final int NOT_CONNECTED = OperationRecord.NOT_CONNECTED;
 
-  /** {@link #opStatus} of what is still under way. */
+  /** {@link #opStatus} of an operation that has not ended yet. */
   public static final int PENDING = OperationRecord.PENDING;
 
   /** Longer reasons are cut. */
   public static final int MAX_REASON = 1000;
 
-  /** Still under way. */
+  /** The operation has not ended yet. */
   static final Outcome UNDER_WAY = new Outcome(OcfResult.PENDING, PENDING, "");
 
-  /** The coordinator that had ordered it was replaced before it began. */
+  /** The DC that ordered the operation was replaced before the operation began. */
   static final Outcome SUPERSEDED =
       new Outcome(OcfResult.ERROR, CANCELLED, "the coordinator that ordered this was replaced");
 
@@ -65,7 +66,7 @@ public record Outcome(
   static final Outcome CUT_OFF =
       new Outcome(OcfResult.ERROR, NOT_CONNECTED, "the connection to the remote node was lost");
 
-  /** The executor was killed while it ran, so what it achieved is not known. */
+  /** The executor was killed during the operation, so the effect is unknown. */
   public static final Outcome INTERRUPTED =
       new Outcome(OcfResult.ERROR, ERROR, "the executor was restarted while this ran");
 
@@ -78,20 +79,20 @@ public record Outcome(
     this(rcCode, opStatus, exitReason, Optional.empty());
   }
 
-  /** The same, with an earlier observation before the agent's own reason. */
+  /** Returns this outcome with {@code evidence} before the agent's own exit reason. */
   Outcome after(String evidence) {
     String both = exitReason.isEmpty() ? evidence : evidence + "; " + exitReason;
     return new Outcome(rcCode, opStatus, both, restartParameters);
   }
 
-  /** Whether it is not what was expected. */
+  /** Whether the result differs from the result that the DC expected. */
   boolean isFailure(TransitionKey expectation) {
     return opStatus != CANCELLED
         && opStatus != PENDING
         && (opStatus != DONE || !expectation.expects(rcCode));
   }
 
-  /** Whether an order has failed for people: a probe that finds its resource running has not. */
+  /** Whether a user would see a failure. A probe that finds the resource has not failed. */
   public boolean isFailureOf(OperationOrder order) {
     return isFailure(order.key()) && !(order.operation().isProbe() && findsActive());
   }
@@ -105,7 +106,7 @@ public record Outcome(
             || rcCode == OcfResult.DEGRADED_PROMOTED);
   }
 
-  /** Whether a reader who knows {@code other} learns nothing from this. */
+  /** Whether both outcomes have the same exit code and execution status. */
   boolean isSameResult(Outcome other) {
     return rcCode == other.rcCode && opStatus == other.opStatus;
   }

@@ -4,12 +4,12 @@ import io.systole.cib.graph.TransitionKey;
 import org.pcollections.TreePSet;
 
 /**
- * The orders that were taken of the newest transition. A coordinator carries out one transition
- * after another, so that an order of an earlier one has been on its way for too long.
+ * The orders that the executor has accepted from the newest transition. A DC runs one transition
+ * after another, so an order of an earlier transition is outdated.
  *
- * @param uuid of the coordinator
- * @param transition the number of its newest transition
- * @param actions of that transition that were ordered, by their ids in the graph
+ * @param uuid the DC's UUID
+ * @param transition the number of the DC's newest transition
+ * @param actions the graph ids of the accepted orders
  */
 public record ReceivedOrders(String uuid, long transition, TreePSet<Integer> actions) {
 
@@ -19,7 +19,7 @@ public record ReceivedOrders(String uuid, long transition, TreePSet<Integer> act
     return isNewest(key) && actions.contains(key.action());
   }
 
-  /** Whether {@code key} is of a transition that this coordinator has left behind. */
+  /** Whether {@code key} belongs to an earlier transition of the same DC. */
   boolean isPast(TransitionKey key) {
     return key.coordinator().equals(uuid) && key.transition() < transition;
   }

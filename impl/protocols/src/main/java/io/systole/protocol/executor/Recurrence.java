@@ -3,10 +3,10 @@ package io.systole.protocol.executor;
 import java.util.Optional;
 
 /**
- * A call that is repeated.
+ * A recurring call.
  *
- * @param call its next run, or the one under way
- * @param told the result that was reported last; only a different one is reported again
+ * @param call the next run, or the current run
+ * @param told the result that was reported last; only a different result is reported again
  */
 public record Recurrence(Call call, Optional<Outcome> told) {
 
@@ -22,7 +22,7 @@ public record Recurrence(Call call, Optional<Outcome> told) {
     return new Recurrence(call.repeated(), Optional.of(outcome));
   }
 
-  /** The same after so many tolerated failures in a row. */
+  /** Returns this recurrence with the given number of consecutive tolerated failures. */
   Recurrence after(long failures) {
     return new Recurrence(call.withFailures(failures), told);
   }

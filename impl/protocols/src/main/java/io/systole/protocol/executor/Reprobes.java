@@ -14,17 +14,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Has each resource probed after a time in which no executor watched it (ADR 37).
+ * Gets each resource probed after a time in which no executor watched it (ADR 37).
  *
- * <p>A resource that was stopped is forgotten, so the DC probes it before it starts it anywhere.
- * Any other history has to stay, because the cluster relies on it: for these resources the executor
- * runs a <i>reprobe</i>, and reports its result only if that contradicts the history.
+ * <p>A stopped resource is forgotten, so the DC probes it before starting it anywhere. Any other
+ * history has to stay, because the cluster relies on it. For these resources the executor runs a
+ * <i>reprobe</i>, and reports the result only if it contradicts the history.
  *
  * <p>Spec: ExecutorNode!Reprobed.
  */
 final class Reprobes {
 
-  /** No DC awaits this key. Like the key of each probe, it expects that nothing runs. */
+  /** The key of reprobes, which no DC awaits. Like any probe, it expects "not running". */
   private static final TransitionKey KEY =
       new TransitionKey(0, 0, OcfResult.NOT_RUNNING, "00000000-0000-0000-0000-000000000000");
 
@@ -34,7 +34,7 @@ final class Reprobes {
   static ManagedResource reprobed(
       ExecutorStepBuilder draft, ManagedResource resource, long atMillis) {
     Optional<Entry> last = resource.history().last();
-    // These two exist only in the executor, so nobody else can have started or stopped them.
+    // Fence devices and connections exist only in the executor, so nothing else changes them.
     boolean internal = resource.agent().isFenceDevice() || resource.agent().isConnection();
     if (internal || last.flatMap(Entry::shownState).isEmpty()) {
       return resource;
@@ -57,8 +57,8 @@ final class Reprobes {
   }
 
   /**
-   * A call that may still run on a remote node goes on counting as running. Its failure would make
-   * the DC order a stop, which would wait there in a queue from which nobody can withdraw it.
+   * Keeps a call running whose agent may still run on a remote node. Failing the call would make
+   * the DC order a stop, which would wait in a queue on that node and could not be withdrawn.
    */
   static ManagedResource await(ExecutorStepBuilder draft, ManagedResource resource) {
     Call call = resource.running().orElseThrow();
@@ -66,7 +66,7 @@ final class Reprobes {
     return resource;
   }
 
-  /** A monitor reports a difference better than a probe: it counts as a failure. */
+  /** Handles a reprobe's result. A monitor, if any, reports a difference, as a failure. */
   static void ended(ExecutorStepBuilder draft, ManagedResource resource, Entry found) {
     boolean news =
         found.outcome().opStatus() != Outcome.NOT_CONNECTED
@@ -107,7 +107,7 @@ final class Reprobes {
     return !call.operation().isRecurring() && !call.operation().isNotification();
   }
 
-  /** The CIB keeps all that a remote node's executor has ever reported, so that can't forget. */
+  /** A remote node's executor must not forget, since the CIB keeps all that it has reported. */
   private static boolean mayBeForgotten(ManagedResource resource, Entry last) {
     return resource.history().failure().isEmpty()
         && resource.recurring().isEmpty()

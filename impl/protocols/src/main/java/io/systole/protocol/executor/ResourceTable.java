@@ -12,8 +12,8 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * An executor's resources, by id. It is a value, equal to any map with the same entries. Its
- * indexes keep the cost of a step independent of the number of resources.
+ * An executor's resources, by id. The table is immutable, and equal to any map with the same
+ * entries. Its indexes keep the cost of a step independent of the number of resources.
  */
 public final class ResourceTable extends ForwardingSortedMap<String, ManagedResource> {
 
@@ -34,9 +34,9 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
   }
 
   /**
-   * The calls of all resources.
+   * Indexes of the calls of all resources.
    *
-   * @param begun those that run or recur, by id
+   * @param begun the running and the recurring calls, by id
    */
   private record Indexes(TreePSet<Place> begun, CallQueues queues) {
     Indexes replacing(String id, Optional<ManagedResource> old, Optional<ManagedResource> now) {
@@ -82,7 +82,7 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
     return new ResourceTable(byId.minus(id), indexesWith(id, Optional.empty()), changed.plus(id));
   }
 
-  /** The same table, which counts its changes from now on. */
+  /** Returns this table with an empty set of changed ids. */
   ResourceTable unchanged() {
     return new ResourceTable(byId, indexes, TreePSet.empty());
   }
@@ -101,7 +101,7 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
     return queues().next(limit).map(byId::get);
   }
 
-  /** The resources of which a call with this id runs or recurs. */
+  /** The resources that have a running or recurring call with this id. */
   List<ManagedResource> ofCall(long callId) {
     List<ManagedResource> found = new ArrayList<>(1);
     for (Place place = indexes.begun().ceiling(new Place(callId, ""));

@@ -9,15 +9,15 @@ import io.systole.protocol.executor.ExecutorEffect.TellTolerated;
 import java.util.Objects;
 
 /**
- * Meets a failure that may pass by another try. Such a failure enters no history, so the DC sees
- * one longer operation, or a monitor whose result stays the same (ADR 69).
+ * Retries an operation after a failure that may be temporary. The failure enters no history, so the
+ * DC sees one longer operation, or a monitor whose result stays the same (ADR 69).
  *
  * <p>Spec: {@code Stumbled} of ExecutorNode and of MonitorsNode.
  */
 final class Tolerance {
   private Tolerance() {}
 
-  /** Whether the running call of a resource has another try after this result. */
+  /** Whether the resource's running call is retried after this result. */
   static boolean allows(Watches watches, ManagedResource resource, Entry result) {
     Call call = resource.running().orElseThrow();
     return result.outcome().isFailureOf(call.order())
@@ -29,7 +29,7 @@ final class Tolerance {
             || (watches.evidence(resource.id()).isEmpty() && countsAsGood(resource, call)));
   }
 
-  /** A call that runs once stays the running call. A monitor gives way to others meanwhile. */
+  /** Schedules the retry. Only a recurring call lets other calls run meanwhile. */
   static void tryAgain(ExecutorStepBuilder draft, ManagedResource resource, Entry result) {
     Call call = resource.running().orElseThrow();
     long failures = call.failures() + 1;
@@ -50,7 +50,7 @@ final class Tolerance {
     }
   }
 
-  /** A hard error stays. So does a state that the agent has found and nobody has expected. */
+  /** Whether a failure may be temporary. Hard errors and unexpected states are not. */
   private static boolean mayPass(Entry result) {
     Outcome outcome = result.outcome();
     OperationOrder order = result.order();
@@ -77,8 +77,8 @@ final class Tolerance {
   }
 
   /**
-   * A first run that is tolerated is confirmed with the expected result. That must neither end a
-   * failure nor show that the resource is stopped.
+   * Whether a monitor may be shown as successful. A tolerated first run is confirmed with the
+   * expected result, which must neither end a failure nor show the resource as stopped.
    */
   private static boolean countsAsGood(ManagedResource resource, Call call) {
     OperationOrder order = call.order();
@@ -88,7 +88,7 @@ final class Tolerance {
         .orElseGet(() -> order.key().targetRc() != OcfResult.NOT_RUNNING && !isFailed(resource));
   }
 
-  /** A probe that has found the resource is on record as a failure, and is none. */
+  /** Whether the history ends with a real failure, not a probe that found the resource. */
   private static boolean isFailed(ManagedResource resource) {
     return resource.history().endsWithFailure()
         && resource

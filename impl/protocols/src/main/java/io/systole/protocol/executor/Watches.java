@@ -7,11 +7,11 @@ import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /**
- * The resources whose monitor runs on evidence. No journal has this: the controller repeats the
- * list to each new executor, and that probes all resources anyway.
+ * The resources whose monitor runs early on evidence. The journal does not store this: the
+ * controller sends the list to each new executor, which probes all resources anyway.
  *
- * @param wanted ids of primitives, without the number of an instance
- * @param hints by resource, those that no monitor has answered yet
+ * @param wanted the ids of the primitives, without instance numbers
+ * @param hints the hints that no monitor has answered yet, by resource
  */
 public record Watches(ImmutableSortedSet<String> wanted, TreePMap<String, Hint> hints) {
 
@@ -20,14 +20,14 @@ public record Watches(ImmutableSortedSet<String> wanted, TreePMap<String, Hint> 
   /**
    * A sign that a resource may have failed.
    *
-   * @param evidence in words, such as "process 812 (nginx) has ended"; empty if there is none
-   * @param missed whether the running monitor has begun before it
+   * @param evidence a text such as "process 812 (nginx) has ended"; empty if there is none
+   * @param missed whether the running monitor began before the hint arrived
    */
   public record Hint(String evidence, boolean missed) {}
 
   /**
-   * The monitor that a hint would run: the most frequent one that has last found the resource
-   * active, as it should. Empty if the resource is not watched. Spec: MonitorsNode!IsWatched.
+   * The monitor that a hint would run: the most frequent monitor that last found the resource
+   * active, as expected. Empty if the resource is not watched. Spec: MonitorsNode!IsWatched.
    */
   Optional<Call> monitor(ManagedResource resource) {
     if (!wanted.contains(primitive(resource.id()))) {
@@ -39,7 +39,7 @@ public record Watches(ImmutableSortedSet<String> wanted, TreePMap<String, Hint> 
         .min(Comparator.comparing(Call::operation));
   }
 
-  /** The id in the configuration. The instances of a unique clone have a number after it. */
+  /** Returns the configured id, without the instance number of a unique clone. */
   public static String primitive(String resource) {
     int number = resource.lastIndexOf(':');
     return number < 0 ? resource : resource.substring(0, number);

@@ -4,19 +4,19 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How a device does an action.
+ * The timeout and the attempts of one action of a fence device.
  *
- * @param timeout of all attempts together ({@code pcmk_off_timeout})
- * @param attempts how often it is tried before it counts as failed ({@code pcmk_off_retries})
- * @param configured whether the device's parameters set the timeout; else that of the operation
- *     counts, if it has one
+ * @param timeout the limit for all attempts together ({@code pcmk_off_timeout})
+ * @param attempts how often the action is tried before it has failed ({@code pcmk_off_retries})
+ * @param configured whether the device's parameters set the timeout; otherwise the operation's
+ *     timeout applies, if there is one
  */
 public record ActionTerms(Duration timeout, int attempts, boolean configured) {
 
   /** The upper limit on attempts, regardless of the configuration. */
   public static final int MAX_ATTEMPTS = 10;
 
-  /** Terms whose timeout counts for every operation. */
+  /** Settings with a configured timeout, which no operation overrides. */
   public ActionTerms(Duration timeout, int attempts) {
     this(timeout, attempts, true);
   }
@@ -28,16 +28,12 @@ public record ActionTerms(Duration timeout, int attempts, boolean configured) {
     }
   }
 
-  /**
-   * These terms for one operation.
-   *
-   * @param operation the timeout of the operation, if it has one
-   */
+  /** Returns these settings with the operation's timeout, unless the device sets its own. */
   ActionTerms within(Optional<Duration> operation) {
     return configured ? this : new ActionTerms(operation.orElse(timeout), attempts, false);
   }
 
-  /** Returns the terms that remain after an attempt that took {@code spent}. */
+  /** Returns these settings with the timeout reduced by {@code spent}. */
   ActionTerms after(Duration spent) {
     return new ActionTerms(timeout.minus(spent), attempts, configured);
   }

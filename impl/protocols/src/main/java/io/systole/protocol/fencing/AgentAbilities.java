@@ -4,13 +4,13 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 
 /**
- * The abilities of agents, according to their metadata. An agent with unknown metadata is assumed
- * to support all actions, so that fencing is still attempted.
+ * The abilities of fence agents, according to their metadata. An agent with unknown metadata is
+ * assumed to support all actions, so that fencing is still attempted.
  *
- * @param actions by the agent's name
- * @param unfencing the agents whose {@code on} the metadata calls automatic. They cut a node off
- *     from its storage or network, and the cluster lets it back when it has joined.
- * @param onTarget the agents whose {@code on} the metadata wants to be run by the target itself
+ * @param actions the supported actions, by agent name
+ * @param unfencing the agents whose metadata marks {@code on} as automatic. They cut a node off
+ *     from its storage or network, and the cluster unfences the node when it has joined.
+ * @param onTarget the agents whose metadata requires the target itself to run {@code on}
  */
 public record AgentAbilities(
     ImmutableSortedMap<String, ImmutableSortedSet<String>> actions,
@@ -34,15 +34,15 @@ public record AgentAbilities(
   }
 
   /**
-   * Whether the agent's devices switch power. Unlike {@link #can}, this has to be known: a node
-   * that gets its storage back while it is still running can destroy data.
+   * Whether the agent's devices switch power. Unlike {@link #can}, this is false for unknown
+   * metadata: a node that gets its storage back while it is still running can destroy data.
    */
   boolean switchPower(String agent) {
     return actions.containsKey(agent) && !unfencing.contains(agent);
   }
 
   /**
-   * How a device of the agent lets a node in that has joined.
+   * How a device of the agent unfences a node that has joined.
    *
    * @param provided whether the device has {@code provides=unfencing}, which makes {@code on}
    *     automatic

@@ -6,6 +6,6 @@ public enum AgentOutcome {
   SUCCEEDED,
   /** The agent reported a failure, or could not be run. */
   FAILED,
-  /** It was stopped when its time was over. The action may have been done. */
+  /** The agent was killed at its timeout. The action may still have taken effect. */
   TIMED_OUT
 }

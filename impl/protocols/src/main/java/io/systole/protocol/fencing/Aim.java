@@ -4,11 +4,8 @@ import io.systole.kernel.NodeName;
 import java.util.Comparator;
 
 /**
- * The target and action of an operation. One execution can serve concurrent requests that have both
- * in common.
- *
- * @param target the node that is fenced
- * @param action what is done to it
+ * The target and action of a fencing operation. One execution can serve concurrent requests that
+ * have both in common.
  */
 public record Aim(NodeName target, FencingAction action) implements Comparable<Aim> {
 

@@ -3,10 +3,10 @@ package io.systole.protocol.fencing;
 import java.util.Comparator;
 
 /**
- * Names one order to one peer to use one device, so that it is obeyed once however often it is
- * delivered.
+ * Identifies one request to a peer to use a device, so that the peer runs it once however often it
+ * is delivered.
  *
- * @param number from 1 within the operation
+ * @param number the number of the call within the operation, starting at 1
  */
 public record CallId(OperationId operation, int number) implements Comparable<CallId> {
 

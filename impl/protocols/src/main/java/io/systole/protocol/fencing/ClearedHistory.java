@@ -7,17 +7,17 @@ import java.util.Collection;
 import java.util.TreeSet;
 
 /**
- * The operations that an administrator has removed from the history. They are hidden and not
- * forgotten: a fencer that was away must still learn how they ended.
+ * The operations that an administrator has removed from the fencing history. They are hidden but
+ * not forgotten: a fencer that was away must still learn how they ended.
  *
  * <p>Fencers exchange these lists. The union of two lists is the same in any order.
  */
 public record ClearedHistory(ImmutableSortedSet<OperationId> cleared) {
 
-  /** A fencer that has just started. */
+  /** The empty list of a fencer that has just started. */
   public static final ClearedHistory NONE = new ClearedHistory(ImmutableSortedSet.of());
 
-  /** Operations beyond the length of the history are in no history any more. */
+  /** The history keeps no more operations than this, so the list needs no more. */
   private static final int MAX_COUNT = FencingHistory.MAX_RECORDS;
 
   /** Returns the history without the cleared records. */
@@ -30,7 +30,7 @@ public record ClearedHistory(ImmutableSortedSet<OperationId> cleared) {
                 .collect(ImmutableList.toImmutableList()));
   }
 
-  /** The operations that have ended, of one node or, without a name, of all. */
+  /** The finished operations against {@code target}, or against all nodes if it is empty. */
   public static ImmutableList<OperationId> ended(FencingHistory history, String target) {
     return history.records().values().stream()
         .filter(record -> !record.isPending())
@@ -57,7 +57,7 @@ public record ClearedHistory(ImmutableSortedSet<OperationId> cleared) {
         .build();
   }
 
-  /** Reads what {@link #write} writes; what is no operation is left out. */
+  /** Reads the message of {@link #write}, skipping invalid ids. */
   public static ImmutableList<OperationId> read(Element message) {
     return message.children("operation").stream()
         .flatMap(operation -> OperationId.parse(operation.id()).stream())

@@ -5,28 +5,28 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * How and when an operation ended.
+ * How and when a fencing operation ended.
  *
- * @param executor the peer whose agent was asked last, if it came to that
- * @param reason in words, for the administrator; empty for a plain success
- * @param finishedMillis by the clock of the reporting node, since 1970
+ * @param executor the peer whose agent was asked last; empty if no agent was asked
+ * @param reason an explanation for the administrator; empty for a plain success
+ * @param finishedMillis the end time by the clock of the reporting node, since 1970
  */
 public record Conclusion(
     FencingStatus status, Optional<NodeName> executor, String reason, long finishedMillis)
     implements Comparable<Conclusion> {
 
-  /** How the reason begins if no node has a device for the target. */
+  /** The prefix of the reason if no node has a device for the target. */
   public static final String NO_DEVICE = "no peer has a device for ";
 
-  /** How the reason begins if the operation has run out of time. */
+  /** The prefix of the reason if the operation has timed out. */
   public static final String TIME_OVER = "no success in time, ";
 
   /** Longer reasons are cut. */
   public static final int MAX_REASON = 500;
 
   /**
-   * The originator's decision outranks the presumptions of others. The other keys make the order
-   * total.
+   * The originator's decision outranks an outcome that other nodes only presume. The other keys
+   * make the order total.
    */
   private static final Comparator<Conclusion> ORDER =
       Comparator.comparing(Conclusion::status)

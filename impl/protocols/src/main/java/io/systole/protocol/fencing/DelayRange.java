@@ -5,12 +5,12 @@ import io.systole.kernel.NodeName;
 import java.time.Duration;
 
 /**
- * How long a device waits before it stops a node, so that of two nodes that fence each other one is
- * first ({@code pcmk_delay_base}, {@code pcmk_delay_max}).
+ * How long a device waits before it fences a node, so that one of two nodes that fence each other
+ * wins ({@code pcmk_delay_base}, {@code pcmk_delay_max}).
  *
- * @param base waited always
- * @param max the longest; what is beyond the base is drawn
- * @param byNode the base for nodes that have one of their own
+ * @param base the fixed part of the delay
+ * @param max the longest delay; the part beyond the base is random
+ * @param byNode the base for each target that has its own
  */
 public record DelayRange(
     Duration base, Duration max, ImmutableSortedMap<NodeName, Duration> byNode) {
@@ -26,7 +26,7 @@ public record DelayRange(
     this(base, max, ImmutableSortedMap.of());
   }
 
-  /** The range that counts when {@code node} is the target. */
+  /** The range that applies when {@code node} is the target. */
   public DelayRange of(NodeName node) {
     return byNode.isEmpty() ? this : new DelayRange(node.lookUp(byNode).orElse(base), max);
   }

@@ -3,9 +3,9 @@ package io.systole.protocol.fencing;
 import java.time.Duration;
 
 /**
- * An order as its executor sees it.
+ * A request to use a fence device, as the executing fencer tracks it.
  *
- * @param device as it was configured when the order came
+ * @param device the device as it was configured when the request arrived
  * @param terms how long the agent may still take
  * @param attemptsLeft how often the agent may still be run, the present run included
  */
@@ -16,24 +16,22 @@ public record DeviceCall(
     int attemptsLeft,
     CallStatus status) {
 
-  /**
-   * An agent is tried again only if a third of its time is left, which is near Pacemaker's rule.
-   */
+  /** An agent is retried only if a third of its time is left, similar to Pacemaker's rule. */
   private static final int LEAST_SHARE = 3;
 
-  /** Where the executor is with an order. */
+  /** The progress of a call on the executing fencer. */
   public sealed interface CallStatus {
 
-    /** It waits for its delay to be drawn or to pass. */
+    /** The call waits for its delay to be chosen or to pass. */
     record Delayed() implements CallStatus {}
 
-    /** It waits until fewer agents of its device run. */
+    /** The call waits until fewer agents of its device are running. */
     record Queued() implements CallStatus {}
 
     /** The agent runs. */
     record Running() implements CallStatus {}
 
-    /** It is over, and kept so that the same order gets the same answer. */
+    /** The call has ended. It is kept so that a repeated request gets the same answer. */
     record Ended(FencingMessage.Executed answer) implements CallStatus {}
   }
 
@@ -54,7 +52,7 @@ public record DeviceCall(
     return new DeviceCall(order, device, terms.after(took), attemptsLeft - 1, status);
   }
 
-  /** Whether another attempt is worth while; {@code whole} is the time that the call began with. */
+  /** Whether another attempt is worthwhile; {@code whole} is the call's original timeout. */
   boolean canTryAgain(Duration whole) {
     return attemptsLeft > 0 && terms.timeout().compareTo(whole.dividedBy(LEAST_SHARE)) >= 0;
   }

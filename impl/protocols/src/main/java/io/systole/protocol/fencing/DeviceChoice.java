@@ -8,20 +8,19 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Which peer uses which device. (Spec: {@code Fencing!Best}.) */
+/** Chooses the peer and the fence device for each step. (Spec: {@code Fencing!Best}.) */
 final class DeviceChoice {
 
   private DeviceChoice() {}
 
   /**
-   * A peer's device that is able.
+   * A peer's device that can perform the step.
    *
-   * @param attempt what would be ordered
-   * @param budget the longest that it may take
+   * @param budget the longest time that the attempt may take
    */
   record Candidate(Attempt attempt, Offer offer, Duration budget) {}
 
-  /** Verified access first, then any node before the target, then priority, then least name. */
+  /** Prefers verified access, then a peer other than the target, then priority, then name. */
   private static Comparator<Candidate> preference(NodeName target) {
     return Comparator.comparingInt((Candidate c) -> c.offer().verified() ? 0 : 1)
         .thenComparingInt(c -> c.attempt().peer().equals(target) ? 1 : 0)
@@ -29,7 +28,7 @@ final class DeviceChoice {
         .thenComparing(Candidate::attempt);
   }
 
-  /** The best of what is left for the present step, if anything is. */
+  /** The best untried candidate for the current step, if any. */
   static Optional<Candidate> choose(
       Progress progress, NodeName target, ImmutableSortedSet<NodeName> members) {
     PlanStep step = progress.steps().getFirst();
@@ -42,9 +41,9 @@ final class DeviceChoice {
   }
 
   /**
-   * The steps of a level. A reboot by several devices is off by all, and then on by all: a node
-   * with two supplies loses its power only while both are off. Once all are off the node is safe,
-   * so that the operation does not fail if turning on fails.
+   * The steps of a fencing level. A reboot with several devices switches all off, and then all on:
+   * a node with two supplies loses its power only while both are off. Once all devices are off the
+   * node is safe, so the operation does not fail if switching on fails.
    *
    * <p>Source: Pacemaker Explained, chapter "Fencing", "Remapping Reboots".
    */

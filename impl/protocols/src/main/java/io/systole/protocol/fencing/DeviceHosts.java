@@ -5,10 +5,10 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 
 /**
- * Which nodes a device can fence, and what it calls them.
+ * The nodes that a device can fence, and the device's names for them.
  *
  * @param listed the nodes that the configuration names
- * @param ports what the device calls a node, where that is not its name ({@code pcmk_host_map})
+ * @param ports the device's name for a node, if not the node name ({@code pcmk_host_map})
  */
 public record DeviceHosts(
     HostCheck check,

@@ -17,10 +17,10 @@ import io.systole.protocol.fencing.RoundPhase.Executing;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How an originator has devices used, one after another, until a level has succeeded. */
+/** The originator's requests to use fence devices, one at a time, until a level succeeds. */
 final class DeviceOrders {
 
-  /** An executor's answer may take this much longer than its agents. */
+  /** The extra time for the executing peer's answer, beyond the time for its agents. */
   static final Duration GRACE = Duration.ofSeconds(5);
 
   private DeviceOrders() {}
@@ -45,7 +45,7 @@ final class DeviceOrders {
             ImmutableSortedMap.of(state.self(), ImmutableList.of(offer))));
   }
 
-  /** Gives the next order, or decides. Spec: {@code Fencing!SendExecute}. */
+  /** Requests the next device, or ends the operation. Spec: {@code Fencing!SendExecute}. */
   private static PartialStep next(FencingState state, Round round, Progress progress) {
     Optional<Epoch> stale = authority(round, progress).filter(state::isStale);
     if (stale.isPresent()) {
@@ -60,8 +60,8 @@ final class DeviceOrders {
   }
 
   /**
-   * In whose name the next order is given. A reboot that has switched something off finishes its
-   * level under any coordinator; otherwise the target would stay off. Spec: {@code
+   * The epoch that authorises the next request. It is empty once a reboot has switched a device
+   * off: the level must then finish under any DC, or the target would stay off. Spec: {@code
    * FencingNode!Authority}.
    */
   private static Optional<Epoch> authority(Round round, Progress progress) {
@@ -183,7 +183,7 @@ final class DeviceOrders {
         : next(state, round, executing.progress().failed(executing.attempt(), reason));
   }
 
-  /** Goes on in a new view: repeats the order, or does without an executor that is gone. */
+  /** Continues in a new view: repeats the request, or fails the attempt if the peer left. */
   static PartialStep resume(FencingState state, Executing executing) {
     Round round = state.rounds().get(executing.call().operation());
     if (round == null || !round.phase().equals(executing)) {
@@ -194,7 +194,7 @@ final class DeviceOrders {
         : failed(state, round, executing, "the peer was lost");
   }
 
-  /** Repeats the orders to a peer that may have been started anew; an old one knows them. */
+  /** Repeats the requests to a peer that may have restarted. Duplicates do no harm. */
   static PartialStep repeatTo(FencingState state, NodeName peer) {
     return PartialStep.to(state)
         .thenForEach(

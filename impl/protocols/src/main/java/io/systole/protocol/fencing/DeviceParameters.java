@@ -15,25 +15,25 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The meaning of a device's parameters that begin with {@code pcmk_}. A time or a number that
- * cannot be used counts as the default of the table of options: the device can still fence. Nodes
- * and outlets that cannot be read are an error, since the device could fence the wrong node.
+ * Interprets a fence device's {@code pcmk_} parameters. An invalid time or number is replaced by
+ * the option's default, so that the device can still fence. Unreadable nodes and outlets are an
+ * error, since the device could fence the wrong node.
  *
  * <p>Source: Pacemaker Explained, chapter "Fencing".
  *
- * @param all by name, the agent's own included
+ * @param all all parameters by name, including the agent's own
  */
 record DeviceParameters(ImmutableSortedMap<String, String> all) {
 
   private static final Splitter HOSTS =
       Splitter.on(CharMatcher.anyOf(",; \t\n")).omitEmptyStrings().trimResults();
 
-  /** Nobody waits longer for a fence agent. */
+  /** The upper limit of a device's timeouts and delays. */
   private static final Duration LONGEST = Duration.ofDays(1);
 
   /**
-   * The parameters of a device, with the older parameter {@code action} translated. It names what
-   * the agent does for a reboot and, unless it is {@code off}, for turning a node off.
+   * Translates the legacy parameter {@code action}. Its value becomes the agent's action for a
+   * reboot and, unless the value is {@code off}, also for turning a node off.
    */
   static DeviceParameters of(SortedMap<String, String> configured) {
     SortedMap<String, String> all = new TreeMap<>(configured);
@@ -50,11 +50,11 @@ record DeviceParameters(ImmutableSortedMap<String, String> all) {
   /** Whether the administrator wants a node to stay off after a reboot by this device. */
   boolean leavesOff() {
     String reboot = values().text(FencingOption.REBOOT_ACTION);
-    // Agents of cluster-glue have the second name for it.
+    // The agents of cluster-glue call this action "poweroff".
     return Ascii.equalsIgnoreCase(reboot, "off") || Ascii.equalsIgnoreCase(reboot, "poweroff");
   }
 
-  /** The nodes of {@code pcmk_host_list} and {@code pcmk_host_map}, and {@code more}. */
+  /** The nodes in {@code pcmk_host_list}, {@code pcmk_host_map} and the list {@code more}. */
   DeviceHosts hosts(String more, boolean canList, boolean canStatus) {
     ImmutableSortedMap<NodeName, String> ports = mappings(FencingOption.HOST_MAP, ":=");
     ImmutableSortedSet<NodeName> listed =
@@ -89,20 +89,17 @@ record DeviceParameters(ImmutableSortedMap<String, String> all) {
   }
 
   /**
-   * Whether the agent can do an action. One that the administrator has given another name to
-   * ({@code pcmk_off_action}) need not be in the agent's metadata.
+   * Whether the agent supports an action. An action that the administrator has remapped ({@code
+   * pcmk_off_action}) need not be in the agent's metadata.
    *
-   * @param action such as {@code off} or {@code list}
-   * @param known whether the metadata has it
+   * @param action an action such as {@code off} or {@code list}
+   * @param known whether the metadata lists the action
    */
   boolean can(String action, boolean known) {
     return known || values().usable(option(action, "action")).isPresent();
   }
 
-  /**
-   * The delays before a node is turned off. {@code pcmk_delay_base} is one time, or one for each
-   * node.
-   */
+  /** The delays before fencing. {@code pcmk_delay_base} is one duration, or one per node. */
   DelayRange delay() {
     String base = values().text(FencingOption.DELAY_BASE);
     Duration max = time(FencingOption.DELAY_MAX);

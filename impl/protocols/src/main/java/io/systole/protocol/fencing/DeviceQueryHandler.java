@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Handles the query for an operation on a peer, and replies with the peer's usable devices. */
+/** A peer's side of a fencing query: replies with the peer's usable devices. */
 final class DeviceQueryHandler {
 
   private DeviceQueryHandler() {}
@@ -37,7 +37,7 @@ final class DeviceQueryHandler {
         .step();
   }
 
-  /** The first in agreed order leads the others of its aim. */
+  /** Makes the operation the leader for its target and action, unless there is a leader. */
   private static FencingState leading(FencingState state, FencingRecord operation) {
     return state.leading().containsKey(operation.aim())
         ? state
@@ -68,8 +68,8 @@ final class DeviceQueryHandler {
   }
 
   /**
-   * Whether a device's agent has to answer first. To let a node in, it has to be known which
-   * devices do that: a power switch that is asked in their place would succeed and change nothing.
+   * Whether the device's agent must be asked before the reply. For unfencing it must be known which
+   * devices unfence: a power switch used in their place would succeed and change nothing.
    */
   private static boolean mustAsk(FenceDevice device, Aim aim) {
     boolean unknown =
@@ -101,7 +101,7 @@ final class DeviceQueryHandler {
     return Step.to(replied, offers(replied, id, capable));
   }
 
-  /** Forgets the questions of operations that have ended. */
+  /** Forgets the pending device queries of operations that have ended. */
   static FencingState forgetEnded(FencingState state) {
     return state.withInquiries(
         ImmutableSortedMap.copyOf(Maps.filterKeys(state.inquiries(), state.history()::isPending)));

@@ -9,22 +9,22 @@ import io.systole.kernel.NodeName;
 import java.util.Map;
 
 /**
- * A device as the controller configured it on this node.
+ * A fence device as the controller configured it on this node.
  *
- * @param id of the resource in the CIB
- * @param agent the program that speaks to the device
- * @param parameters what the agent is given
- * @param hosts which nodes it can fence
- * @param actions what it can do and how; an action that is missing cannot be done
- * @param delay before it stops a node
- * @param priority greater is preferred
+ * @param id the id of the device's resource in the CIB
+ * @param agent the program that controls the device
+ * @param parameters the parameters for the agent
+ * @param hosts the nodes that the device can fence
+ * @param actions the supported actions, with their timeouts and attempts
+ * @param delay the wait before the device fences a node
+ * @param priority a device with a greater priority is preferred
  * @param actionLimit how many agents of this device may run at once on this node, 0 for any number
  * @param verified whether the device runs on this node, so that a monitor shows that it is
  *     reachable from here
- * @param restores whether it may turn a node on again that a reboot has turned off. A power switch
- *     may, unless its action for a reboot is {@code off}. A storage switch may not: the node could
- *     still be writing.
- * @param unfencing whether it lets nodes in that have joined
+ * @param restores whether the device may turn a node on again during a reboot. A power switch may,
+ *     unless its action for a reboot is {@code off}. A storage switch may not: the node could still
+ *     be writing.
+ * @param unfencing whether and how the device unfences nodes that have joined
  */
 @RecordBuilder
 public record FenceDevice(
@@ -41,14 +41,14 @@ public record FenceDevice(
     Unfencing unfencing)
     implements FenceDeviceBuilder.With {
 
-  /** The terms that apply unless the configuration sets others. */
+  /** The timeout and attempts that apply unless the configuration sets others. */
   public static final ActionTerms DEFAULT_TERMS =
       new ActionTerms(
           OptionValues.NONE.duration(FencingOption.OFF_TIMEOUT),
           OptionValues.NONE.integer(FencingOption.OFF_RETRIES),
           false);
 
-  /** A device that does not let nodes in. */
+  /** A device that does no unfencing. */
   public FenceDevice(
       String id,
       String agent,
@@ -74,7 +74,7 @@ public record FenceDevice(
         Unfencing.NONE);
   }
 
-  /** A device that does everything by its agent's own words, in the usual time. */
+  /** A device for these nodes that supports all actions, with default settings. */
   public static FenceDevice simple(String id, NodeName... nodes) {
     ImmutableSortedMap.Builder<FencingAction, ActionTerms> actions =
         ImmutableSortedMap.naturalOrder();
@@ -94,12 +94,12 @@ public record FenceDevice(
         true);
   }
 
-  /** This device, running on this node or not. */
+  /** Returns this device marked as running on this node, or as not running. */
   public FenceDevice verified(boolean newVerified) {
     return withVerified(newVerified);
   }
 
-  /** This device able to do these actions alone. */
+  /** Returns this device restricted to the given actions. */
   public FenceDevice only(FencingAction... able) {
     ImmutableSortedSet<FencingAction> kept = ImmutableSortedSet.copyOf(able);
     ImmutableSortedMap.Builder<FencingAction, ActionTerms> left = ImmutableSortedMap.naturalOrder();
@@ -111,7 +111,7 @@ public record FenceDevice(
     return withActions(left.buildOrThrow());
   }
 
-  /** Whether it can do {@code action}. A device that cannot reboot a node turns it off. */
+  /** Whether the device can do {@code action}. If it cannot reboot a node, it turns it off. */
   public boolean can(FencingAction action) {
     return actions.containsKey(action)
         || (action == FencingAction.REBOOT && actions.containsKey(FencingAction.OFF));

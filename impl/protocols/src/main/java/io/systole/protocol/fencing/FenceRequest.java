@@ -6,16 +6,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A client's wish.
+ * A client's request to fence a node.
  *
- * @param handle by which the client is answered, unique on this node
- * @param client its name, for the history
- * @param timeout of each device that is configured with none
- * @param epoch the coordinator's, if it is a coordinator that asks
- * @param isConfirmed whether an administrator has seen to it that the target is off, so that no
- *     device has to do anything
- * @param isEarly whether the coordinator asks as it opens its epoch. It has just received the votes
- *     of all members, so its view is not an old one
+ * @param handle identifies the request in the answer; unique on this node
+ * @param client the client's name, for the history
+ * @param timeout the timeout for each device that has no configured timeout
+ * @param epoch the DC's epoch, if the client is a DC
+ * @param isConfirmed whether an administrator confirms that the target is off, so that no device is
+ *     needed
+ * @param isEarly whether the DC asks while it opens its epoch. The DC has then just received the
+ *     votes of all members, so its view is current.
  * @param boot see {@link FencingRecord#boot}
  */
 public record FenceRequest(
@@ -40,7 +40,7 @@ public record FenceRequest(
     this(handle, client, aim, timeout, epoch, isConfirmed, isEarly, Optional.empty());
   }
 
-  /** A wish that devices have to fulfil. */
+  /** An ordinary request: neither confirmed by an administrator nor early. */
   public FenceRequest(
       long handle, String client, Aim aim, Duration timeout, Optional<Epoch> epoch) {
     this(handle, client, aim, timeout, epoch, false, false);

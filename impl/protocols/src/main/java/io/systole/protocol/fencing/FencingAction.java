@@ -5,14 +5,14 @@ import java.util.Optional;
 
 /** The actions that fencing can apply to a node. */
 public enum FencingAction {
-  /** Cut power or whatever else keeps the node from doing harm. */
+  /** Cut the node's power, or otherwise keep the node from doing harm. */
   OFF,
   /** Allow the node to work again, also called unfencing. */
   ON,
   /** Off, then on if that can be done. The node is safe once it has been off. */
   REBOOT;
 
-  /** The word in requests, messages and histories. */
+  /** The spelling in requests, messages and histories. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
@@ -27,8 +27,8 @@ public enum FencingAction {
   }
 
   /**
-   * Whether the target may execute this on itself. It may not stop itself, because it could not
-   * report the success.
+   * Whether the target may run this action on itself. A node may not turn itself off, because it
+   * could not report the success.
    */
   public boolean byTargetItself() {
     return this == ON;

@@ -9,14 +9,14 @@ import java.util.Optional;
  * The configuration that the controller sends to its fencer: the devices that this node may use,
  * and the topology.
  *
- * @param devices by id
- * @param topology the levels of each node that has some, first to be tried first
+ * @param devices the devices by id
+ * @param topology the fencing levels by target, in the order in which they are tried
  */
 public record FencingConfiguration(
     ImmutableSortedMap<String, FenceDevice> devices,
     ImmutableSortedMap<NodeName, ImmutableList<FencingLevel>> topology) {
 
-  /** More devices on one node are not accepted. */
+  /** The most devices that one node accepts. */
   public static final int MAX_DEVICES = 1000;
 
   public static final FencingConfiguration EMPTY =

@@ -29,17 +29,17 @@ public final class FencingConfigurationReader {
 
   private FencingConfigurationReader() {}
 
-  /** Reads a configuration whose mistakes have been reported before. */
+  /** Reads a configuration without reporting its mistakes again. */
   public static FencingConfiguration read(Element devices, AgentAbilities abilities) {
     return read(devices, abilities, mistake -> {});
   }
 
   /**
-   * Reads a configuration. A device or a level that has a mistake in it is left out, so that the
-   * others can still fence.
+   * Reads a configuration. An invalid device or level is left out, so that the others can still
+   * fence.
    *
-   * @param abilities what the agents of the devices can do, as far as is known
-   * @param mistakes receives what is wrong, and where
+   * @param abilities the known abilities of the devices' agents
+   * @param mistakes receives a description of each mistake
    */
   public static FencingConfiguration read(
       Element devices, AgentAbilities abilities, Consumer<String> mistakes) {
@@ -93,7 +93,7 @@ public final class FencingConfigurationReader {
     return actions.buildOrThrow();
   }
 
-  /** One that is no number counts as the default, as it does for other resources. */
+  /** An invalid priority counts as the default, as it does for other resources. */
   private static int priority(Element device) {
     return Values.strictNumber(device.attribute("priority", "0"))
         .map(number -> Math.clamp(number, Integer.MIN_VALUE, Integer.MAX_VALUE))

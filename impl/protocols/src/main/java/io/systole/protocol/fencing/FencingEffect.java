@@ -7,14 +7,13 @@ import java.time.Duration;
 /** The commands of a fencer to its shell. */
 public sealed interface FencingEffect {
 
-  /** Send to all members, this one included. */
+  /** Send to all members, including this node. */
   record Multicast(FencingMessage message) implements FencingEffect, Sends {}
 
   /**
-   * Run a device's agent once; it ends as {@link FencingEvent.AgentFinished}.
+   * Run a device's agent once; {@link FencingEvent.AgentFinished} reports the result.
    *
-   * @param aim what it is to do to which node
-   * @param terms how long it may take
+   * @param terms how long the agent may take
    */
   record RunAgent(CallId call, FenceDevice device, Aim aim, ActionTerms terms)
       implements FencingEffect {}
@@ -26,7 +25,7 @@ public sealed interface FencingEffect {
   record AskDevice(OperationId operation, FenceDevice device, NodeName target)
       implements FencingEffect {}
 
-  /** Draw a delay in a range; it comes as {@link FencingEvent.DelayDrawn}. */
+  /** Choose a random delay in the range; {@link FencingEvent.DelayDrawn} reports it. */
   record DrawDelay(CallId call, DelayRange range) implements FencingEffect {}
 
   record StartTimer(FencingTimer timer, Duration after) implements FencingEffect {}

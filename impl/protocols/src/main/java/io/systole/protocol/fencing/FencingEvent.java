@@ -12,30 +12,26 @@ public sealed interface FencingEvent {
   record DevicesConfigured(Epoch epoch, FencingConfiguration configuration)
       implements FencingEvent {}
 
-  /** The engine gave a view of the group {@code fencing}. */
+  /** The engine reports a new view of the group {@code fencing}. */
   record ViewChanged(View view) implements FencingEvent {}
 
-  /** A coordinator's epoch became known. */
+  /** This node has learned of a DC's epoch. */
   record EpochSeen(Epoch epoch) implements FencingEvent {}
 
   /** A client of this node wants a node fenced. */
   record FenceRequested(FenceRequest request) implements FencingEvent {}
 
-  /** A message arrived in agreed order, maybe one's own. */
+  /** A message arrived in agreed order, possibly from this node. */
   record MessageDelivered(NodeName sender, FencingMessage message) implements FencingEvent {}
 
-  /** A timer ran out that was started and not cancelled. */
+  /** A timer has expired. */
   record TimerFired(FencingTimer timer) implements FencingEvent {}
 
-  /**
-   * An agent that this fencer had run has ended.
-   *
-   * @param took how long it ran
-   */
+  /** An agent that this fencer started has ended, after running for {@code took}. */
   record AgentFinished(CallId call, AgentOutcome outcome, String reason, Duration took)
       implements FencingEvent {
 
-    /** An agent that has ended at once. */
+    /** An agent that took no time. */
     public AgentFinished(CallId call, AgentOutcome outcome, String reason) {
       this(call, outcome, reason, Duration.ZERO);
     }
@@ -45,9 +41,9 @@ public sealed interface FencingEvent {
   record DeviceAnswered(OperationId operation, String device, boolean capable)
       implements FencingEvent {}
 
-  /** The delay of a call was drawn. */
+  /** The random delay of a call has been chosen. */
   record DelayDrawn(CallId call, Duration delay) implements FencingEvent {}
 
-  /** The clock moved on. It is used to date records, and to decide nothing. */
+  /** The current time. It only dates records, and no decision depends on it. */
   record ClockTold(long nowMillis) implements FencingEvent {}
 }

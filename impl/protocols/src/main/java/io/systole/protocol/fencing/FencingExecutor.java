@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** How a peer obeys an order: each once, and no more agents of a device at once than it stands. */
+/** Runs each requested device call once, within the device's limit of concurrent agents. */
 final class FencingExecutor {
 
   private FencingExecutor() {}
@@ -47,7 +47,7 @@ final class FencingExecutor {
         : accept(order.epoch().map(state::withEpoch).orElse(state), order).step();
   }
 
-  /** Why this peer does not obey, if it does not. */
+  /** The reason for which this peer refuses the request, if any. */
   private static Optional<String> objection(FencingState state, Execute order) {
     if (order.epoch().filter(state::isStale).isPresent()) {
       return Optional.of("the coordinator that asked has been replaced");
@@ -71,7 +71,7 @@ final class FencingExecutor {
     return new Executed(order.call(), AgentOutcome.FAILED, reason, ImmutableSortedSet.of());
   }
 
-  /** Obeys an order that is new and to which there is no objection. */
+  /** Accepts a new request that has passed all checks. */
   static PartialStep accept(FencingState state, Execute order) {
     FenceDevice device = device(state, order);
     DelayRange delay = device.delay().of(order.aim().target());
@@ -129,13 +129,13 @@ final class FencingExecutor {
         .step();
   }
 
-  /** The answer to one's own order needs no message. Spec: {@code FencingNode!Report}. */
+  /** A result for this node's own request needs no message. Spec: {@code FencingNode!Report}. */
   private static PartialStep report(FencingState state, Executed answer) {
     return DeviceOrders.answered(state, state.self(), answer)
         .orElseGet(() -> PartialStep.to(state, new Multicast(answer)));
   }
 
-  /** Drops what has not begun, and the answers, of operations that have ended. */
+  /** Drops the waiting and the finished calls of operations that have ended. */
   static PartialStep forgetEnded(FencingState state) {
     return PartialStep.to(state)
         .thenForEach(
@@ -155,7 +155,7 @@ final class FencingExecutor {
     return state.history().hasEnded(call.id().operation());
   }
 
-  /** The other operations that are pending for the same; their clients have asked by now. */
+  /** The other pending operations with this aim. Their requests precede the agent's end. */
   private static ImmutableSortedSet<OperationId> covered(FencingState state, DeviceCall call) {
     OperationId id = call.id().operation();
     Optional<Aim> aim = state.history().record(id).map(FencingRecord::aim);
@@ -166,7 +166,7 @@ final class FencingExecutor {
         .collect(ImmutableSortedSet.toImmutableSortedSet(Comparator.naturalOrder()));
   }
 
-  /** Runs what waits, as far as the device stands it. */
+  /** Starts the device's queued calls, up to its limit of concurrent agents. */
   private static PartialStep dispatch(FencingState state, String device) {
     ImmutableList<DeviceCall> calls =
         state.calls().values().stream()

@@ -9,11 +9,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The fencing operations that a fencer knows of, the latest {@link #MAX_RECORDS} of them.
+ * The latest {@link #MAX_RECORDS} fencing operations that a fencer knows of.
  *
  * <p>Histories of any nodes can be merged in any order, any number of times, with the same result:
- * a record is the greatest statement that anybody made of it, and which records are kept depends on
- * their ids alone. (Spec: {@code History!Merge}.)
+ * each record keeps its highest-ranking conclusion, and the ids alone decide which records are
+ * kept. (Spec: {@code History!Merge}.)
  */
 public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> records) {
 
@@ -34,12 +34,12 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
     return record(id).filter(FencingRecord::isPending).isPresent();
   }
 
-  /** Whether it is known to have ended, be it by presumption. */
+  /** Whether the operation has ended, or is presumed lost. */
   public boolean hasEnded(OperationId id) {
     return record(id).filter(r -> !r.isPending()).isPresent();
   }
 
-  /** All that is known by both. Commutative, associative and idempotent. */
+  /** Merges two histories. The merge is commutative, associative and idempotent. */
   public FencingHistory merge(FencingHistory other) {
     return other.records.isEmpty() ? this : merge(other.records.values());
   }
@@ -49,7 +49,7 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
     return merge(ImmutableList.of(record));
   }
 
-  /** The pending operations that {@code which} is true of, oldest first. */
+  /** The pending operations that match {@code which}, oldest first. */
   public ImmutableList<FencingRecord> pending(Predicate<FencingRecord> which) {
     return records.values().stream()
         .filter(FencingRecord::isPending)
@@ -80,8 +80,9 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
   }
 
   /**
-   * Whether a fencing may explain why the node is missing in this epoch: one is pending, or one of
-   * the epoch before has succeeded. A reboot must not undo an administrator's {@code off}.
+   * Whether a fencing may explain why the node is missing in this epoch: a fencing is pending, or
+   * has succeeded in the previous epoch or later. A reboot must not undo an administrator's {@code
+   * off}.
    */
   public boolean explainsLoss(NodeName node, Epoch epoch) {
     return records.values().stream()

@@ -81,9 +81,9 @@ final class FencingHistoryHandler {
   }
 
   /**
-   * Settles our own operations from the history of others. A decision of ours that returns in their
-   * history counts as our own result. An operation that they presumed lost during a partition is
-   * given up, so that their clients and ours receive the same result.
+   * Ends this node's rounds according to a peer's history. A decision of this node that appears
+   * there counts as delivered. An operation that the peers presumed lost during a partition is
+   * failed, so that the clients of all nodes receive the same result.
    */
   private static PartialStep settleOwn(FencingState state) {
     return PartialStep.to(state)
@@ -101,7 +101,7 @@ final class FencingHistoryHandler {
         : FencingOriginator.conclude(state, round, FencingOriginator.failed(state, reason));
   }
 
-  /** Whether a record is of {@code node}, but not of its present process. */
+  /** Whether the operation comes from another process of {@code node} than the current one. */
   private static boolean isOf(FencingRecord record, NodeName node, long presentIncarnation) {
     return record.id().originator().equals(node) && record.id().incarnation() != presentIncarnation;
   }
@@ -150,7 +150,7 @@ final class FencingHistoryHandler {
   }
 
   /**
-   * The pending operations that {@code which} is true of will not be decided by anybody any more.
+   * Marks the matching pending operations as lost, since no originator will decide them.
    *
    * <p>Spec: {@code Fencing!LoseOriginator}.
    */
@@ -166,7 +166,7 @@ final class FencingHistoryHandler {
         .then(FencingHistoryHandler::tidy);
   }
 
-  /** An operation that has ended leads nothing. */
+  /** Removes the operations that have ended from the leaders. */
   private static FencingState unled(FencingState state) {
     return state.withLeading(
         ImmutableSortedMap.copyOf(Maps.filterValues(state.leading(), state.history()::isPending)));

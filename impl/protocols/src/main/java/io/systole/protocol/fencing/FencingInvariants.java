@@ -66,7 +66,7 @@ public final class FencingInvariants {
     };
   }
 
-  /** A node is turned on again only after everything is off that has to be. */
+  /** In a level's remaining steps, every {@code on} comes after all other actions. */
   private static boolean onComesLast(FencingState state, Round round) {
     return !(round.phase() instanceof Executing executing)
         || executing.progress().steps().stream()

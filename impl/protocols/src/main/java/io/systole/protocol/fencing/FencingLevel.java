@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 /**
  * Devices that together fence a node: each of them has to succeed, in this order.
  *
- * @param devices their ids; none means any one device that is able to
+ * @param devices the ids of the devices; if empty, any one capable device is enough
  */
 public record FencingLevel(ImmutableList<String> devices) {
 
@@ -15,10 +15,10 @@ public record FencingLevel(ImmutableList<String> devices) {
   /** The level of a node for which no level is configured. */
   public static final FencingLevel ANY_DEVICE = new FencingLevel(ImmutableList.of());
 
-  /** Levels of one target beyond this are not accepted. */
+  /** The most levels that one target may have. */
   public static final int MAX_LEVELS = 9;
 
-  /** A level whose devices are separated by commas. */
+  /** Parses a comma-separated list of device ids. */
   public static FencingLevel of(String devices) {
     return new FencingLevel(ImmutableList.copyOf(IDS.split(devices)));
   }

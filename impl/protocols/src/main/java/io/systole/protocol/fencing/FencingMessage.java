@@ -6,15 +6,15 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import java.util.Optional;
 
-/** The messages between fencers, in the group {@code fencing}. All members receive all of them. */
+/** The messages between fencers, in the group {@code fencing}. Each goes to all members. */
 public sealed interface FencingMessage {
 
   /**
    * Asks which peers can run an operation, and announces it as pending.
    *
    * @param operation a pending record, made by the sender
-   * @param expected who is to reply
-   * @param epoch the coordinator's, if it is a coordinator that asks
+   * @param expected the peers that should reply
+   * @param epoch the DC's epoch, if the client is a DC
    */
   record Query(
       FencingRecord operation, ImmutableSortedSet<NodeName> expected, Optional<Epoch> epoch)
@@ -27,11 +27,11 @@ public sealed interface FencingMessage {
     }
   }
 
-  /** The devices with which the sender can do it; maybe none. */
+  /** The devices with which the sender can run the operation; the list may be empty. */
   record QueryReply(OperationId operation, ImmutableList<Offer> offers) implements FencingMessage {}
 
   /**
-   * The order to use a device.
+   * Asks the peer {@code executor} to use a device.
    *
    * @param aim the target and the device's action, which for a reboot may be off or on
    */
@@ -39,26 +39,25 @@ public sealed interface FencingMessage {
       implements FencingMessage {}
 
   /**
-   * The result of an order.
+   * The result of an {@code Execute} message.
    *
-   * @param covered other pending operations of the round's aim of which the executor knew when its
-   *     agent ended; an agent's success came after their requests, too
+   * @param covered the other pending operations with the same aim that the peer knew of when its
+   *     agent ended. The agent's success came after their requests, so it serves them too.
    */
   record Executed(
       CallId call, AgentOutcome outcome, String reason, ImmutableSortedSet<OperationId> covered)
       implements FencingMessage {}
 
   /**
-   * An operation has ended, by its originator's decision.
+   * The originator's decision, which ends an operation.
    *
    * @param covered other operations that the same success serves
-   * @param byHand whether an administrator confirmed it instead of a device: the covered operations
-   *     need not go on
+   * @param byHand whether an administrator confirmed the fencing, which ends the covered operations
    */
   record Result(FencingRecord record, ImmutableSortedSet<OperationId> covered, boolean byHand)
       implements FencingMessage {
 
-    /** The end of an operation that devices were used for. */
+    /** A result that no administrator has confirmed by hand. */
     public Result(FencingRecord record, ImmutableSortedSet<OperationId> covered) {
       this(record, covered, false);
     }
@@ -73,8 +72,8 @@ public sealed interface FencingMessage {
   /**
    * The sender's history, sent at the beginning of each view.
    *
-   * @param incarnation of the sender: its operations of any other one are lost
-   * @param epoch the greatest that the sender has seen, for those who have just started
+   * @param incarnation identifies the sender's process; operations of its other processes are lost
+   * @param epoch the greatest epoch that the sender has seen, for fencers that have just started
    */
   record History(long incarnation, Optional<Epoch> epoch, ImmutableList<FencingRecord> records)
       implements FencingMessage {}

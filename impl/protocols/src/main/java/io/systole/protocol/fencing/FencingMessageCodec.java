@@ -59,7 +59,7 @@ public final class FencingMessageCodec {
   /**
    * Reads a message.
    *
-   * @throws IllegalArgumentException if it is none, with what is wrong with it
+   * @throws IllegalArgumentException if the element is not a valid message
    */
   public static FencingMessage decode(Element element) {
     if (element.children().size() > MAX_ITEMS) {
@@ -187,7 +187,7 @@ public final class FencingMessageCodec {
     return builder.build();
   }
 
-  /** Reads what {@link #offer(Offer)} writes. */
+  /** Reads an offer that {@link #offer(Offer)} has written. */
   public static Offer offer(Element element) {
     ImmutableSortedMap.Builder<FencingAction, Duration> budgets = ImmutableSortedMap.naturalOrder();
     for (FencingAction action : FencingAction.values()) {

@@ -26,7 +26,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** How a round is opened, who is asked, and how it is concluded. See {@link RoundPhase}. */
+/** The originator's side of a round: opens it, queries peers, decides. See {@link RoundPhase}. */
 final class FencingOriginator {
 
   /** Replies are awaited no longer than this, and no longer than the client's own timeout. */
@@ -86,7 +86,7 @@ final class FencingOriginator {
         .and(new Multicast(new Query(operation, ImmutableSortedSet.of(), round.request().epoch())));
   }
 
-  /** A node that is off is what all wait for that want it off or rebooted. */
+  /** A confirmation also serves all pending operations that turn off or reboot the target. */
   private static Verdict confirmed(FencingState state, FenceRequest request) {
     ImmutableSortedSet<OperationId> waiting =
         state
@@ -106,7 +106,7 @@ final class FencingOriginator {
         waiting);
   }
 
-  /** Ends the rounds of this node whose work an administrator has done. */
+  /** Ends this node's rounds that an administrator's confirmation covers. */
   static PartialStep doneByHand(FencingState state, Result result) {
     Optional<Conclusion> done = result.record().conclusion().filter(_ -> result.byHand());
     return done.isEmpty()
@@ -120,7 +120,7 @@ final class FencingOriginator {
                         : PartialStep.to(s));
   }
 
-  /** Asks all who may be able; the query comes back in agreed order and then counts. */
+  /** Sends the query to the peers. The round continues when the query is delivered here. */
   static PartialStep announce(FencingState state, Round round) {
     ImmutableSortedSet<NodeName> expected = peers(state, round.aim());
     RoundPhase phase = round.phase() instanceof Executing ? round.phase() : new Announced();
@@ -144,7 +144,7 @@ final class FencingOriginator {
         .then(s -> announce(s, round.in(new Announced())));
   }
 
-  /** One's own query has come back. */
+  /** Continues a round when its own query is delivered. */
   static PartialStep queryDelivered(FencingState state, Query query) {
     Optional<Round> announced =
         state.round(query.operation().id()).filter(r -> r.phase() instanceof Announced);
@@ -153,8 +153,8 @@ final class FencingOriginator {
     }
     Round round = announced.get();
     OperationId leader = state.leading().getOrDefault(round.aim(), round.id());
-    // Peers that come out of a partition may not agree on who leads. If each followed the other,
-    // both would wait until their time is over; what is older follows nobody that is newer.
+    // After a partition, peers may disagree on the leader. Two rounds that followed each other
+    // would both time out, so a round only follows an older round.
     if (leader.compareTo(round.id()) < 0) {
       return PartialStep.to(state.with(round.in(new Following(leader))));
     }
@@ -191,7 +191,7 @@ final class FencingOriginator {
     return begin(state, known.get(), asked.offers()).step();
   }
 
-  /** Spec: {@code Fencing!QueryTimeout}. Those who did not reply are done without. */
+  /** Continues without the peers that did not reply. Spec: {@code Fencing!QueryTimeout}. */
   static Step<FencingState, FencingEffect> queryTimedOut(FencingState state, OperationId id) {
     Optional<Round> known = state.round(id);
     if (known.isEmpty() || !(known.get().phase() instanceof Querying querying)) {
@@ -205,7 +205,7 @@ final class FencingOriginator {
     return giveTime(state, round, offers).then(s -> DeviceOrders.begin(s, round, offers));
   }
 
-  /** From now on the operation has the time of its devices. */
+  /** Restarts the round's timer with the time that the offered devices need. */
   private static PartialStep giveTime(
       FencingState state, Round round, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     Duration time = OperationTime.of(round.request(), offers);
@@ -244,7 +244,7 @@ final class FencingOriginator {
   }
 
   /**
-   * A decision.
+   * The originator's decision on a round.
    *
    * @param covered other operations that a success serves
    */
@@ -287,7 +287,7 @@ final class FencingOriginator {
             result.covered()));
   }
 
-  /** Rounds whose leader is gone without a result go on by themselves. */
+  /** Announces again the rounds whose leading operation has ended without a result. */
   static PartialStep leadersLost(FencingState state) {
     return PartialStep.to(state)
         .thenForEach(
@@ -317,7 +317,7 @@ final class FencingOriginator {
     };
   }
 
-  /** Stops waiting for what the present phase waits for. */
+  /** Cancels the timer of the round's current phase. */
   static PartialStep leavePhase(FencingState state, Round round) {
     return switch (round.phase()) {
       case Querying _ -> PartialStep.to(state, new CancelTimer(new QueryTimer(round.id())));

@@ -7,28 +7,24 @@ import io.systole.kernel.NodeName;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * Predicts the steps of a fencing operation, by the rules of a real one. Nothing is sent and no
- * agent runs.
- */
+/** Predicts the steps of a fencing operation, without sending anything or running an agent. */
 public final class FencingPreview {
 
   private FencingPreview() {}
 
   /**
-   * One order that would be given.
+   * One device call that the operation would make.
    *
-   * @param attempt who would use which device for what
-   * @param longest the most time that it may take, with the device's delay
-   * @param required whether the operation fails without it
+   * @param longest the most time that the call may take, including the device's delay
+   * @param required whether the operation fails if the call fails
    */
   public record Order(Attempt attempt, Duration longest, boolean required) {}
 
   /**
-   * The orders of one level, assuming that each succeeds.
+   * The device calls of one level, assuming that each succeeds.
    *
-   * @param devices that the level names; none if any device may do it
-   * @param missing the first device that nobody could use for a required step
+   * @param devices the devices that the level names; empty if any device may be used
+   * @param missing the first device that no peer could use for a required step
    */
   public record Level(
       ImmutableList<String> devices, ImmutableList<Order> orders, Optional<String> missing) {
@@ -42,7 +38,7 @@ public final class FencingPreview {
   /**
    * Returns the offer that this peer would make now for {@code aim}.
    *
-   * @param timeout the operation's own
+   * @param timeout the timeout of the operation
    */
   public static Offer offer(FencingState state, FenceDevice device, Aim aim, Duration timeout) {
     OperationId id = new OperationId(state.counter() + 1, state.self(), state.incarnation());
@@ -61,7 +57,7 @@ public final class FencingPreview {
   /**
    * The levels in the order in which they would be tried.
    *
-   * @param offers what each peer could use
+   * @param offers the devices that each peer could use
    */
   public static ImmutableList<Level> levels(
       Aim aim,

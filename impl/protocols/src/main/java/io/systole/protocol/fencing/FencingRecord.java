@@ -9,14 +9,14 @@ import java.util.stream.Stream;
 /**
  * The record of a fencing operation.
  *
- * @param client the name of who asked
- * @param startedMillis when it was asked, by the originator's clock, since 1970
- * @param asOf the greatest epoch that the originator had seen by then: the result proves nothing
- *     once the target has taken part in a greater one
- * @param timeout of each device that is configured with none, if the client gave one
+ * @param client the name of the requesting client
+ * @param startedMillis the time of the request, by the originator's clock, since 1970
+ * @param asOf the greatest epoch that the originator had seen at the request. The result proves
+ *     nothing once the target has taken part in a greater epoch.
+ * @param timeout the client's timeout, if any, for each device without a configured timeout
  * @param conclusion absent while the operation is pending
- * @param boot of the target, as the originator knew it: empty text if it knew none. Absent if an
- *     older version has made the record or passed it on
+ * @param boot the target's boot id, or an empty text if the originator did not know it. Absent if
+ *     an older version has made the record or passed it on.
  */
 public record FencingRecord(
     OperationId id,
@@ -71,7 +71,7 @@ public record FencingRecord(
     return conclusion.filter(c -> c.status().isDecided()).isPresent();
   }
 
-  /** Whether both have ended alike, or neither has; when that was, and the words, may differ. */
+  /** Whether both records have the same status and executor. Time and reason may differ. */
   boolean endedAs(FencingRecord other) {
     return conclusion.map(Conclusion::status).equals(other.conclusion.map(Conclusion::status))
         && conclusion

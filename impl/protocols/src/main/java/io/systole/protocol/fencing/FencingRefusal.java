@@ -4,17 +4,17 @@ import io.systole.kernel.Refusal;
 
 /** Why a fencer did not act on an event. */
 public enum FencingRefusal implements Refusal {
-  /** The coordinator that asks has been replaced. */
+  /** The requesting DC has been replaced. */
   STALE_EPOCH,
-  /** The fencer is in no view yet, so it can ask nobody. */
+  /** The fencer is not in a view yet, so it cannot query any peer. */
   NOT_IN_VIEW,
   /** {@link FencingState#MAX_ROUNDS} requests are being served already. */
   TOO_MANY_ROUNDS,
-  /** A node that takes part in the cluster is not off, whoever confirms it. */
+  /** The target is a member, so a confirmation that it is off must be wrong. */
   TARGET_IS_MEMBER,
   /** More devices than {@link FencingConfiguration#MAX_DEVICES} were given. */
   TOO_MANY_DEVICES,
-  /** The message is of no operation that is pending here, or of a call that is over. */
+  /** The message refers to an operation that is not pending here, or to a finished call. */
   UNKNOWN_OPERATION,
   /** A result or a query came from another node than the operation's originator. */
   NOT_THE_ORIGINATOR,
@@ -22,8 +22,8 @@ public enum FencingRefusal implements Refusal {
   NOT_A_MEMBER,
   /** The message is for other peers. */
   NOT_FOR_US,
-  /** The order was obeyed before, and is still being obeyed. */
+  /** The same call was accepted before and has not ended yet. */
   ALREADY_EXECUTING,
-  /** The timer is of something that has ended. */
+  /** The timer belongs to a phase or call that has ended. */
   STALE_TIMER
 }

@@ -11,16 +11,15 @@ import java.util.Optional;
 /**
  * The state of one fencer.
  *
- * @param self this node
- * @param incarnation of this process
+ * @param incarnation identifies this process
  * @param surroundings the view, epoch and time
  * @param configuration this node's devices
- * @param counter the greatest of any operation that was seen
- * @param rounds of this node's clients
- * @param calls that this node was ordered to execute
+ * @param counter the greatest counter of any operation id seen
+ * @param rounds the rounds for this node's clients
+ * @param calls the device calls that this node was asked to run
  * @param inquiries queries whose reply waits for agents
- * @param leading for each aim the pending operation whose query came first in this view
- * @param history all operations that are known, also the pending ones
+ * @param leading for each aim, the pending operation whose query came first in this view
+ * @param history all known operations, including pending ones
  */
 @RecordBuilder
 public record FencingState(
@@ -36,17 +35,17 @@ public record FencingState(
     FencingHistory history)
     implements FencingStateBuilder.With {
 
-  /** More requests at once are refused. */
+  /** The most requests that a fencer serves at once. */
   public static final int MAX_ROUNDS = 64;
 
-  /** More orders at once are not obeyed. */
+  /** The most device calls that a fencer tracks at once. */
   public static final int MAX_CALLS = 4096;
 
   /**
    * The inputs that come from outside the group's messages.
    *
-   * @param view the present one, once there is any
-   * @param epoch the greatest that was seen
+   * @param view the current view; empty before the first view
+   * @param epoch the greatest epoch seen
    * @param nowMillis the latest time that was reported, since 1970
    */
   public record Surroundings(Optional<View> view, Optional<Epoch> epoch, long nowMillis) {}
@@ -74,7 +73,7 @@ public record FencingState(
     return surroundings.view().filter(v -> v.members().contains(node)).isPresent();
   }
 
-  /** Whether {@code epoch} is of a coordinator that has been replaced. */
+  /** Whether {@code epoch} belongs to a DC that has been replaced. */
   public boolean isStale(Epoch epoch) {
     return surroundings.epoch().filter(seen -> epoch.compareTo(seen) < 0).isPresent();
   }
@@ -110,7 +109,7 @@ public record FencingState(
         new Surroundings(Optional.of(view), surroundings.epoch(), surroundings.nowMillis()));
   }
 
-  /** This state aware of an epoch; the greatest counts. */
+  /** Records an epoch, unless a greater epoch is known. */
   FencingState withEpoch(Epoch epoch) {
     return isStale(epoch)
         ? this
@@ -141,7 +140,7 @@ public record FencingState(
     return withCalls(SortedCollections.without(calls, id));
   }
 
-  /** This state with a history, and aware of the counters in it. */
+  /** Sets the history, and raises the counter to the greatest counter in the history. */
   FencingState with(FencingHistory newHistory) {
     long seen = newHistory.records().isEmpty() ? 0 : newHistory.records().lastKey().counter();
     return withCounter(Math.max(counter, seen)).withHistory(newHistory);

@@ -1,18 +1,18 @@
 package io.systole.protocol.fencing;
 
 /**
- * How an operation ended, weakest statement first.
+ * How a fencing operation ended, in ascending rank.
  *
  * <p>Only the originator decides between {@link #FAILED} and {@link #SUCCEEDED}, and it decides
- * once. {@link #LOST} is what the others presume when they lose the originator; should the
- * originator turn up again with a decision, that decision is what stands.
+ * once. The other fencers presume {@link #LOST} when they lose the originator. If the originator
+ * returns with a decision, the decision replaces the presumption.
  */
 public enum FencingStatus {
   /** The originator was lost before its decision was delivered. Counts as failed. */
   LOST("failed"),
-  /** No device did it in time. The target may be in any state. */
+  /** No device succeeded in time. The target may be in any state. */
   FAILED("failed"),
-  /** After the request was made an agent reported that it was done. */
+  /** An agent reported success after the request was made. */
   SUCCEEDED("ok");
 
   private final String word;
@@ -21,7 +21,7 @@ public enum FencingStatus {
     this.word = word;
   }
 
-  /** The word in answers to clients. */
+  /** The spelling in answers to clients. */
   public String word() {
     return word;
   }

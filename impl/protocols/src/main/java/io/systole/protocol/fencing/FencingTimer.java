@@ -9,9 +9,9 @@ public sealed interface FencingTimer {
   /** The longest that an originator waits for a peer to execute. */
   record ExecuteTimer(CallId call) implements FencingTimer {}
 
-  /** The longest that a round may take: the client's own timeout. */
+  /** The longest that a round may take: the client's timeout, extended for the devices. */
   record RoundTimer(OperationId operation) implements FencingTimer {}
 
-  /** How long an executor holds an order back. */
+  /** The delay before the executing peer runs a call. */
   record DelayTimer(CallId call) implements FencingTimer {}
 }

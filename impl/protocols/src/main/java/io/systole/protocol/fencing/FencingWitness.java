@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The fencings that still count, as one fencer has seen them: it saw them begin, and the target's
- * fencer has not joined since. The dates in the history have no part in this.
+ * The successful fencings that are still valid for one fencer: it saw them begin, and the target's
+ * fencer has not joined since. The dates in the history are not used.
  *
  * <p>Specified in {@code spec/witness}.
  *
- * @param watched the targets of pending operations. One run of an agent can serve several of them,
- *     so all count from the first
+ * @param watched the targets of pending operations. One run of an agent can serve several
+ *     operations, so all count from the start of the first.
  * @param valid the last success of each target
  */
 public record FencingWitness(
@@ -30,21 +30,21 @@ public record FencingWitness(
       new FencingWitness(ImmutableSortedMap.of(), ImmutableSortedMap.of());
 
   /**
-   * The time since the first pending operation on a target.
+   * The period since the first pending operation against a target.
    *
-   * @param began by a clock that never jumps
+   * @param began the start of the period, by a monotonic clock
    * @param returned whether the target's engine has joined since, without its fencer
    */
   public record Watch(Duration began, boolean returned) {}
 
   /**
-   * A fencing that still counts.
+   * A successful fencing that is still valid.
    *
-   * @param ended by the clock of {@link Watch#began}
+   * @param ended the end time, by the same clock as {@link Watch#began}
    */
   public record Success(FencingRecord record, Watch watch, Duration ended) {}
 
-  /** A step of the fencer's machine, at a time by a clock that never jumps. */
+  /** A step of the fencer's machine, with its time by a monotonic clock. */
   public record Change(FencingState before, FencingEvent event, FencingState after, Duration now) {}
 
   public FencingWitness after(Change change) {

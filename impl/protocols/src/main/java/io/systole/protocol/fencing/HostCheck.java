@@ -1,13 +1,13 @@
 package io.systole.protocol.fencing;
 
-/** How it is found out which nodes a device can fence ({@code pcmk_host_check}). */
+/** How the fencer learns which nodes a device can fence ({@code pcmk_host_check}). */
 public enum HostCheck {
-  /** The configuration names them. */
+  /** The configuration lists the nodes. */
   STATIC_LIST,
-  /** The agent names them when it is asked for its list. */
+  /** The agent is asked for its list of nodes. */
   DYNAMIC_LIST,
-  /** The agent is asked for the state of the node in question. */
+  /** The agent is asked for the status of the target. */
   STATUS,
-  /** Any node. */
+  /** The device is assumed to be able to fence any node. */
   NONE
 }

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The last boot of each node, which a fencing names. The fencers send them with their histories.
- * Ids have no order in time, so a boot is unknown if two fencers name different ones.
+ * The last boot id of each node, for the records of fencings. Fencers send the ids with their
+ * histories. Ids have no order in time, so a boot is unknown if two fencers disagree.
  *
- * @param boots {@link #UNKNOWN} after such a conflict, until the node itself reports one
- * @param members of the view
+ * @param boots the ids by node; {@link #UNKNOWN} after a conflict, until the node reports its id
+ * @param members the members of the view
  * @param awaited the members whose history has not arrived in this view
  */
 public record KnownBoots(
@@ -31,7 +31,7 @@ public record KnownBoots(
         ImmutableSortedMap.of(self, boot), ImmutableSortedSet.of(), ImmutableSortedSet.of());
   }
 
-  /** The boot that a fencing of this node ends now. */
+  /** The id of the boot that a fencing of the node would end now. */
   public String of(NodeName node) {
     return awaited.contains(node) ? UNKNOWN : boots.getOrDefault(node, UNKNOWN);
   }
@@ -47,7 +47,7 @@ public record KnownBoots(
     return builder.build();
   }
 
-  /** Takes the boots of a member's {@code <history>}: its own, and those of absent nodes. */
+  /** Adopts the boot ids in a member's {@code <history>}, for that member and absent nodes. */
   public KnownBoots after(NodeName sender, Element history) {
     Map<NodeName, String> all = new TreeMap<>(boots);
     all.remove(sender);

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Devices and levels that an administrator adds or removes by hand. They last until the controller
- * sends the configuration again, since that replaces all that was known.
+ * Devices and levels that an administrator adds or removes by hand. The changes last until the
+ * controller sends the configuration again, which replaces all devices and levels.
  */
 public final class ManualDevices {
 
@@ -17,7 +17,7 @@ public final class ManualDevices {
   private ManualDevices() {}
 
   /**
-   * The devices as the controller sent them, with these added. A device with the same name is
+   * Returns {@code devices} with the children of {@code added}. A device with the same name is
    * replaced. A level with the same target and index keeps its devices and gets the new ones.
    */
   public static Element with(Element devices, Element added) {
@@ -39,7 +39,7 @@ public final class ManualDevices {
   }
 
   /**
-   * The devices as the controller sent them, without these.
+   * Returns {@code devices} without the children of {@code removed}.
    *
    * @throws IllegalArgumentException if a child is neither a device nor a level
    */

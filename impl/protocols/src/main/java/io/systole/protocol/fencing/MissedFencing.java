@@ -5,17 +5,17 @@ import io.systole.kernel.Epoch;
 import java.util.Optional;
 
 /**
- * Finds out that a node was fenced while it was parted from the others, and runs nevertheless: a
- * fence device has reported a success that was none, or has only cut the node off from its storage.
- * Such a node was no member when the operation was announced and when it ended. It learns of both
- * for the first time from the others' history.
+ * Detects that this node was fenced during a partition but is still running: a fence device has
+ * falsely reported success, or has only cut the node off from its storage. The node was not a
+ * member when the operation was announced or when it ended, so it first learns of the operation
+ * from a peer's history.
  *
- * <p>A fencing concerns this node if it names its boot. One whose originator knew no boot cannot be
- * distinguished from a fencing that has reset the node, so it does not count.
+ * <p>A fencing concerns this node if it names the node's boot. A fencing whose originator knew no
+ * boot does not count, since it cannot be distinguished from a fencing that did reset the node.
  *
- * @param boot of this node
- * @param first the first epoch that this fencer has seen. A fencing by an older version concerns an
- *     earlier run of the node if it was requested up to then.
+ * @param boot this node's boot id
+ * @param first the first epoch that this fencer has seen. If an older version requested a fencing
+ *     in this epoch or before, the fencing concerns an earlier run of the node.
  */
 public record MissedFencing(String boot, Optional<Epoch> first) {
 
@@ -29,7 +29,7 @@ public record MissedFencing(String boot, Optional<Epoch> first) {
     return first.isPresent() ? this : new MissedFencing(boot, state.surroundings().epoch());
   }
 
-  /** The successful fencings of this node that came to light by a step of its fencer. */
+  /** The successful fencings of this node that its fencer first learned of in this step. */
   public ImmutableList<FencingRecord> found(FencingState before, FencingState after) {
     return after.history().records().values().stream()
         .filter(record -> before.history().record(record.id()).isEmpty())

@@ -29,10 +29,10 @@ final class NodeMappings {
   }
 
   /**
-   * Reads a text.
+   * Parses the mappings in {@code text}.
    *
    * @param assigns the characters that may stand between a node and its value
-   * @throws IllegalArgumentException if a mapping lacks its node or its value, with the mapping
+   * @throws IllegalArgumentException if a mapping lacks its node or its value
    */
   static ImmutableSortedMap<NodeName, String> read(String text, String assigns) {
     NodeMappings reading = new NodeMappings(assigns);

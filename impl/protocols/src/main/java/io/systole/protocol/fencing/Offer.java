@@ -8,12 +8,11 @@ import java.util.Map;
 /**
  * A peer's offer of one of its devices, in reply to a query.
  *
- * @param device the id
- * @param priority greater is preferred
+ * @param device the device's id
+ * @param priority a device with a greater priority is preferred
  * @param verified whether the device runs on the peer, so that it is known to be reachable
- * @param unfences whether each node that joins has to be let in by this device
- * @param budgets for each action that it can do for this operation: the longest that it may take
- *     with all attempts
+ * @param unfences whether this device has to unfence each node that joins
+ * @param budgets for each action that the device offers, the longest time for all attempts
  */
 public record Offer(
     String device,
@@ -22,7 +21,7 @@ public record Offer(
     boolean unfences,
     ImmutableSortedMap<FencingAction, Duration> budgets) {
 
-  /** The offer of a device that joining nodes do not wait for. */
+  /** The offer of a device that does not have to unfence joining nodes. */
   public Offer(
       String device,
       int priority,
@@ -67,16 +66,13 @@ public record Offer(
     return !device.unfencing().needsTarget() || aim.target().equals(self);
   }
 
-  /** Whether the device can do {@code action}. One that cannot reboot a node turns it off. */
+  /** Whether the device can do {@code action}. If it cannot reboot a node, it turns it off. */
   boolean can(FencingAction action) {
     return budgets.containsKey(action)
         || (action == FencingAction.REBOOT && budgets.containsKey(FencingAction.OFF));
   }
 
-  /**
-   * Returns the action that the device runs for {@code action}. It is off if the device lacks that
-   * action.
-   */
+  /** Returns {@code action} if the device supports it, and otherwise off. */
   FencingAction mapped(FencingAction action) {
     return budgets.containsKey(action) ? action : FencingAction.OFF;
   }

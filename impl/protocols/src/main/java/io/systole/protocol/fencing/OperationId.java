@@ -5,12 +5,12 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Names a fencing operation: one request of one client.
+ * Identifies a fencing operation: one request of one client.
  *
- * @param counter greater than any that the originator had seen when the request came, so that newer
- *     operations have greater ids on whichever node they began
+ * @param counter greater than any counter that the originator had seen when the request came, so
+ *     that newer operations have greater ids on whichever node they began
  * @param originator the node whose client asked
- * @param incarnation of the originating process, which distinguishes it from the one before it
+ * @param incarnation distinguishes the originator's process from its earlier processes
  */
 public record OperationId(long counter, NodeName originator, long incarnation)
     implements Comparable<OperationId> {
@@ -20,7 +20,7 @@ public record OperationId(long counter, NodeName originator, long incarnation)
           .thenComparing(OperationId::originator)
           .thenComparingLong(OperationId::incarnation);
 
-  /** No cluster fences this often; a greater number is no counter. */
+  /** The greatest valid counter. No cluster fences this often. */
   public static final long MAX_COUNTER = 1L << 52;
 
   public OperationId {
@@ -35,7 +35,7 @@ public record OperationId(long counter, NodeName originator, long incarnation)
     return ORDER.compare(this, other);
   }
 
-  /** Reads what {@link #toString} writes. */
+  /** Parses the form that {@link #toString} writes. */
   public static Optional<OperationId> parse(String text) {
     int first = text.indexOf('.');
     int second = text.indexOf('.', first + 1);

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * How long an operation may take once it is known which devices can do it. Each device has a time
- * of its own, and a slow one must not take away the time of the next.
+ * Computes how long an operation may take once its devices are known. Each device has its own time,
+ * so that a slow device does not use up the time of the next.
  *
  * <p>Source: Pacemaker Explained, chapter "Fencing", "Fencing Timeouts".
  */
@@ -16,7 +16,7 @@ final class OperationTime {
 
   private OperationTime() {}
 
-  /** The time for all that may be tried for a request. It is at least the client's own timeout. */
+  /** The time for all possible attempts, and at least the client's own timeout. */
   static Duration of(
       FenceRequest request, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     FencingAction wanted = request.aim().action();
@@ -24,7 +24,7 @@ final class OperationTime {
     for (ImmutableList<Offer> ofPeer : offers.values()) {
       for (Offer offer : ofPeer) {
         for (Map.Entry<FencingAction, Duration> budget : offer.budgets().entrySet()) {
-          // A reboot may turn out to be off and on.
+          // A reboot may be carried out as off and on.
           if (budget.getKey() == wanted || wanted == FencingAction.REBOOT) {
             sum = sum.plus(budget.getValue()).plus(DeviceOrders.GRACE);
           }

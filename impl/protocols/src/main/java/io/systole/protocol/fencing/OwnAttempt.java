@@ -5,11 +5,11 @@ import io.systole.kernel.NodeName;
 import java.util.Optional;
 
 /**
- * The first call of a round that begins at the request, because the originator has the best device
- * itself. No message precedes it, so a slow or stuck peer does not delay it. The peers are asked if
- * it fails.
+ * The first device call of a round, made at once because the originator itself has the best device.
+ * No message precedes the call, so a slow or stuck peer does not delay it. The peers are asked if
+ * the call fails.
  *
- * @param trouble why it failed; empty while it runs
+ * @param trouble why the call failed; empty while it runs
  */
 public record OwnAttempt(Attempt attempt, String trouble) {
 
@@ -22,9 +22,9 @@ public record OwnAttempt(Attempt attempt, String trouble) {
   }
 
   /**
-   * Only the early request for a lost node does. Any other may come from a node that is cut off and
-   * does not know it yet, or meet the same request of another node; its query shows both. Levels
-   * and {@code on} may need devices of other nodes.
+   * Only the DC's early request for a lost node may skip the query. Any other request may come from
+   * a node that is cut off and does not know it yet, or may duplicate another node's request; the
+   * query reveals both. Levels and {@code on} may need devices of other nodes.
    */
   private static boolean mayBeginAlone(FencingState state, FenceRequest request) {
     NodeName target = request.aim().target();
@@ -36,7 +36,7 @@ public record OwnAttempt(Attempt attempt, String trouble) {
         && state.calls().size() < FencingState.MAX_CALLS;
   }
 
-  /** It runs on this node, names the target, and has a higher priority than all others here. */
+  /** The one device with the highest priority, if it runs here and lists the target. */
   private static Optional<FenceDevice> best(FencingState state, Aim aim) {
     ImmutableList<FenceDevice> rivals =
         state.configuration().devices().values().stream()

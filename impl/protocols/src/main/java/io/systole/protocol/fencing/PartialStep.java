@@ -12,13 +12,13 @@ record PartialStep(FencingState state, ImmutableList<FencingEffect> effects) {
     return new PartialStep(state, ImmutableList.copyOf(effects));
   }
 
-  /** And these effects, after those so far. */
+  /** Appends effects. */
   PartialStep and(FencingEffect... more) {
     return new PartialStep(
         state, ImmutableList.<FencingEffect>builder().addAll(effects).add(more).build());
   }
 
-  /** Goes on from here. */
+  /** Applies {@code next} to the state, and appends its effects. */
   PartialStep then(Function<FencingState, PartialStep> next) {
     PartialStep following = next.apply(state);
     return new PartialStep(
@@ -26,12 +26,12 @@ record PartialStep(FencingState state, ImmutableList<FencingEffect> effects) {
         ImmutableList.<FencingEffect>builder().addAll(effects).addAll(following.effects).build());
   }
 
-  /** Goes on to a state, without effects. */
+  /** Changes the state without adding effects. */
   PartialStep change(UnaryOperator<FencingState> change) {
     return new PartialStep(change.apply(state), effects);
   }
 
-  /** Goes on for each of {@code all}, in order. */
+  /** Applies {@code next} for each element of {@code all}, in order. */
   <T> PartialStep thenForEach(Iterable<T> all, Each<T> next) {
     PartialStep moves = this;
     for (T one : all) {

@@ -3,10 +3,10 @@ package io.systole.protocol.fencing;
 import java.util.Optional;
 
 /**
- * One thing that has to be done before a level has succeeded.
+ * One device action of a fencing level.
  *
- * @param device which device has to do it; any, if absent
- * @param required whether the operation fails with it; turning a node on again after it was off is
- *     not, since the node is safe by then
+ * @param device the device that has to run the action; if absent, any device may
+ * @param required whether the step must succeed. Turning a node on again need not succeed, since
+ *     the node is safe by then.
  */
 public record PlanStep(FencingAction action, Optional<String> device, boolean required) {}

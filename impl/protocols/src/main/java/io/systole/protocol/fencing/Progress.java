@@ -9,16 +9,16 @@ import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 
 /**
- * How far the execution of a round has come.
+ * The progress of a fencing round through its levels and devices.
  *
  * @param offers the devices that each peer has offered
- * @param levels that are left, the present one first
- * @param steps that are left of the present level, the present one first
- * @param tried what has been tried for the present level without success
- * @param calls how many orders were given so far
- * @param covered the other operations that every success of the present level serves; absent before
+ * @param levels the remaining levels, the current level first
+ * @param steps the remaining steps of the current level, the current step first
+ * @param tried the failed attempts of the current level
+ * @param calls the number of device calls so far
+ * @param covered the other operations that every success of the current level serves; absent before
  *     the first success
- * @param trouble what went wrong last, in words
+ * @param trouble a description of the last failure
  */
 @RecordBuilder
 public record Progress(
@@ -31,7 +31,7 @@ public record Progress(
     String trouble)
     implements ProgressBuilder.With {
 
-  /** Before the first order of the first of {@code levels}. */
+  /** The progress at the start of the first of {@code levels}. */
   static Progress start(
       Aim aim,
       ImmutableList<FencingLevel> levels,
@@ -47,9 +47,9 @@ public record Progress(
   }
 
   /**
-   * A node that joins is let in by each device that can cut it off, whatever its levels are: one of
-   * them that stays closed is enough to keep it from its data. If only the node itself may ask a
-   * device and has not replied, the operation fails. (Spec: {@code Fencing!Gates}.)
+   * Unfencing uses each device that can cut the node off, regardless of levels: one device that
+   * stays closed keeps the node from its data. If only the node itself may use a device and has not
+   * replied, the operation fails. (Spec: {@code Fencing!Gates}.)
    */
   private static ImmutableList<PlanStep> steps(
       Aim aim, FencingLevel level, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
@@ -67,7 +67,7 @@ public record Progress(
         : DeviceChoice.steps(level, aim.action());
   }
 
-  /** Before the first order of the next level; absent if this one is the last. */
+  /** The progress at the start of the next level; absent after the last level. */
   Optional<Progress> nextLevel(Aim aim) {
     if (levels.size() == 1) {
       return Optional.empty();
@@ -82,29 +82,29 @@ public record Progress(
     return steps.getFirst();
   }
 
-  /** One more order was given. */
+  /** Counts one more device call. */
   Progress called() {
     return withCalls(calls + 1);
   }
 
-  /** The present step is over. */
+  /** Moves on to the next step. */
   Progress stepDone() {
     return withSteps(steps.subList(1, steps.size()));
   }
 
-  /** A success that serves these operations as well. */
+  /** Records a success. Only operations that each success serves stay covered. */
   Progress serving(ImmutableSortedSet<OperationId> served) {
     ImmutableSortedSet<OperationId> all =
         covered.map(c -> SortedCollections.only(c, served::contains)).orElse(served);
     return withCovered(Optional.of(all));
   }
 
-  /** The originator's own attempt was the first call, and has failed. */
+  /** Records the originator's own attempt as the first call, and as failed. */
   Progress after(OwnAttempt own) {
     return called().failed(own.attempt(), own.trouble());
   }
 
-  /** An attempt came to nothing. */
+  /** Records a failed attempt. */
   Progress failed(Attempt attempt, String reason) {
     return withTried(SortedCollections.with(tried, attempt)).withTrouble(attempt + ": " + reason);
   }

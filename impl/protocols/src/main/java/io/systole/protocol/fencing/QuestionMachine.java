@@ -10,19 +10,20 @@ import io.systole.kernel.Step;
 import java.util.Optional;
 
 /**
- * Decides which fencer answers a question, and which answer counts. A question ends with the first
- * answer of the node that was asked, or when that node leaves. Specified in {@code spec/requests}.
+ * Routes a client's question to the fencer of a given node, and decides which answer counts. A
+ * question ends with that node's first answer, or when the node leaves. Specified in {@code
+ * spec/requests}.
  */
 public record QuestionMachine(NodeName self)
     implements Machine<QuestionMachine.State, QuestionMachine.Event, QuestionMachine.Effect> {
 
-  /** More questions at once are refused. */
+  /** The most questions that may be open at once. */
   public static final int MAX_WAITING = 256;
 
   /**
-   * The questions of one fencer.
+   * The open questions of one fencer.
    *
-   * @param members the fencers that take questions
+   * @param members the fencers that accept questions
    * @param waiting the node that was asked, by the number of each open question
    */
   public record State(
@@ -32,13 +33,12 @@ public record QuestionMachine(NodeName self)
     public static final State INITIAL = new State(ImmutableSortedSet.of(), ImmutableSortedMap.of());
   }
 
-  /** The inputs. */
   public sealed interface Event {}
 
-  /** A client has a question for a node. No other question has its number. */
+  /** A client has a question for a node. The number is unique. */
   public record Asked(String number, NodeName node) implements Event {}
 
-  /** The group of the questions has a new view. */
+  /** The group that carries the questions has a new view. */
   public record MembersChanged(ImmutableSortedSet<NodeName> members) implements Event {}
 
   /** An answer or a refusal has arrived. */
@@ -47,10 +47,10 @@ public record QuestionMachine(NodeName self)
   /** The commands to the shell. */
   public sealed interface Effect {}
 
-  /** Have this node answer. */
+  /** Answer the question on this node. */
   public record AnswerHere(String number) implements Effect {}
 
-  /** Send the question; may end in {@code AnswerDelivered}. */
+  /** Send the question to the node; {@code AnswerDelivered} may follow. */
   public record Send(String number, NodeName node) implements Effect {}
 
   /** Give the delivered answer to the client. */
@@ -59,7 +59,7 @@ public record QuestionMachine(NodeName self)
   /** Fail the question, because its node cannot be asked. */
   public record FailAbsent(String number, NodeName node) implements Effect {}
 
-  /** Fail the question, because {@link #MAX_WAITING} others wait. */
+  /** Fail the question, because {@link #MAX_WAITING} questions are already open. */
   public record FailBusy(String number) implements Effect {}
 
   @Override

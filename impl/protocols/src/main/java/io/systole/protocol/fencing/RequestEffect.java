@@ -7,16 +7,16 @@ import java.time.Duration;
 /** The commands of {@link RequestMachine} to its shell. */
 public sealed interface RequestEffect {
 
-  /** Replace the timer of the request; ends in {@code WaitEnded}. */
+  /** Start or restart the request's timer; {@code WaitEnded} follows. */
   record StartTimer(long handle, Duration after) implements RequestEffect {}
 
   /** Stop the timer of the request. */
   record CancelTimer(long handle) implements RequestEffect {}
 
-  /** Report {@code WaitEnded} at once, in the situation that the earlier effects have left. */
+  /** Report {@code WaitEnded} at once, with the fencer's state after the earlier effects. */
   record Resume(long handle) implements RequestEffect {}
 
-  /** Send the request to a peer; may end in {@code PeerAnswered} or {@code PeerFailed}. */
+  /** Send the request to a peer; {@code PeerAnswered} or {@code PeerFailed} may follow. */
   record Relay(FenceRequest request, NodeName peer) implements RequestEffect {}
 
   /** Give the request to {@link FencingMachine}, which answers the client. */
@@ -28,7 +28,7 @@ public sealed interface RequestEffect {
   /** Send the peer's answer to the client. */
   record PassAnswer(long handle, Element answer) implements RequestEffect {}
 
-  /** Fail the request, because the levels have not arrived. */
+  /** Fail the request, because the controller has not sent the fencing levels. */
   record RefuseUnconfigured(long handle) implements RequestEffect {}
 
   /** Fail the request, because another fencing of its target came first. */

@@ -9,9 +9,9 @@ import java.util.Optional;
 public sealed interface RequestEvent {
 
   /**
-   * The rest of the fencer at the time of an event.
+   * The state of the rest of the fencer at the time of an event.
    *
-   * @param peer another fencer that takes questions
+   * @param peer another fencer to which a request can be relayed
    */
   record Situation(FencingState fencer, Optional<NodeName> peer) {}
 

@@ -30,7 +30,7 @@ import java.util.function.Function;
  */
 public final class RequestMachine implements Machine<RequestState, RequestEvent, RequestEffect> {
 
-  /** A controller sends the levels as soon as it is connected and knows an epoch. */
+  /** The wait for the levels. A controller sends them once it is connected and has an epoch. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   @Override
@@ -62,7 +62,7 @@ public final class RequestMachine implements Machine<RequestState, RequestEvent,
     if (state.configured() || request.isConfirmed()) {
       return admit(state, held, event.situation());
     }
-    // The fencer would not open more rounds at once.
+    // Hold no more requests than the fencer could open rounds for.
     return state.held().size() >= FencingState.MAX_ROUNDS
         ? Step.to(state, new RequestEffect.RefuseUnconfigured(request.handle()))
         : Step.to(state.with(held), new RequestEffect.StartTimer(request.handle(), PATIENCE));
@@ -78,7 +78,7 @@ public final class RequestMachine implements Machine<RequestState, RequestEvent,
               ? admit(state, waiting, situation)
               : end(state, request, new RequestEffect.RefuseUnconfigured(request.handle()));
       case DELAYED -> route(state, waiting, situation);
-      // A change of the view can lose the request or the answer. The peer's round has its own end.
+      // A view change can lose the request or the answer. The peer's round has its own timeout.
       case RELAYED ->
           situation.fencer().history().pending(one -> one.aim().equals(request.aim())).isEmpty()
               ? takeBack(state, request, "the peer has not answered")

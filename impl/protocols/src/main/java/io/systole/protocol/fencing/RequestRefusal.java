@@ -4,10 +4,10 @@ import io.systole.kernel.Refusal;
 
 /** Why {@link RequestMachine} or {@link QuestionMachine} did not act on an event. */
 public enum RequestRefusal implements Refusal {
-  /** The request or the question does not wait any more. */
+  /** The request or the question is no longer waiting. */
   NOT_WAITING,
-  /** The request does not wait for a peer. */
+  /** The request is not waiting for a peer. */
   NOT_RELAYED,
-  /** The question went to another node than the one that answers. */
+  /** The answer comes from a node that was not asked. */
   NOT_ASKED
 }

@@ -11,7 +11,7 @@ import java.util.Set;
  * The requests for fencing that have no round on this node yet.
  *
  * @param configured whether the controller has sent the devices and levels
- * @param waiting by their handles, which grow in the order of arrival
+ * @param waiting the requests by handle; handles grow in the order of arrival
  */
 public record RequestState(boolean configured, ImmutableSortedMap<Long, Waiting> waiting) {
 
@@ -20,11 +20,11 @@ public record RequestState(boolean configured, ImmutableSortedMap<Long, Waiting>
 
   /** The reason for which a request waits. */
   public enum Stage {
-    /** The levels are not known. */
+    /** The controller has not sent the fencing levels yet. */
     HELD,
     /** The client has asked for a delay. */
     DELAYED,
-    /** A peer is the originator. */
+    /** The request was passed to a peer, which runs the round. */
     RELAYED
   }
 

@@ -3,10 +3,10 @@ package io.systole.protocol.fencing;
 import java.util.Optional;
 
 /**
- * A round as its originator sees it: the service of one request.
+ * The originator's state for one fencing request.
  *
  * @param operation the pending record that the query carries
- * @param own what the originator tried before it asked its peers
+ * @param own the attempt that the originator made before it asked its peers
  */
 public record Round(
     FencingRecord operation, FenceRequest request, RoundPhase phase, Optional<OwnAttempt> own) {
@@ -21,10 +21,10 @@ public record Round(
 
   /**
    * Whether the client receives the decision before the peers do. Messages wait until the engine
-   * has a view without the target, which takes seconds. A success is true whoever knows of it, so
-   * an administrator does not wait for that. A coordinator waits, because it acts on what all know.
-   * A confirmation also waits, because it has no effect until all know it. Spec: {@code
-   * FencingNode!IsToldAtOnce}.
+   * has a view without the target, which takes seconds. A success is valid even if the peers do not
+   * know it yet, so an administrator does not wait. A DC waits, because it acts only on results
+   * that all nodes know. A confirmation also waits, because it has no effect until all nodes know
+   * it. Spec: {@code FencingNode!IsToldAtOnce}.
    */
   boolean isToldAtOnce() {
     return phase instanceof RoundPhase.Concluding concluding

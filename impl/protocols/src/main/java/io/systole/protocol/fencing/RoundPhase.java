@@ -28,25 +28,21 @@ import io.systole.kernel.NodeName;
  */
 public sealed interface RoundPhase {
 
-  /** The query is sent and has not come back in agreed order. */
+  /** The query is sent, but has not been delivered to this node yet. */
   record Announced() implements RoundPhase {}
 
-  /** An older round has the same aim and was first; its success may serve this one as well. */
+  /** The round waits for an older round with the same aim, whose success may serve both. */
   record Following(OperationId leader) implements RoundPhase {}
 
-  /**
-   * Peers are being asked.
-   *
-   * @param awaited those that have not replied
-   */
+  /** The originator waits for replies from the peers in {@code awaited}. */
   record Querying(
       ImmutableSortedSet<NodeName> awaited,
       ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers)
       implements RoundPhase {}
 
-  /** A peer is executing {@code attempt} under the name {@code call}. */
+  /** A peer is executing {@code attempt}, with the id {@code call}. */
   record Executing(Progress progress, CallId call, Attempt attempt) implements RoundPhase {}
 
-  /** The decision is made, and sent; it counts when it has come back in agreed order. */
+  /** The decision is sent. It takes effect when it is delivered to this node. */
   record Concluding(FencingMessage.Result result) implements RoundPhase {}
 }

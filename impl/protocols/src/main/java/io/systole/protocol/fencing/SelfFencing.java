@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Lets a node that is alone fence itself. While there are other nodes, they do it, because a node
- * without power cannot report the result. So this is not an operation of the group.
+ * Lets a node that is alone fence itself, outside the group's fencing protocol. If there are other
+ * nodes, they fence the node, because a node without power cannot report the result.
  *
  * <p>Source: Pacemaker Explained, chapter "Fencing", "Fencing and Quorum".
  */
@@ -19,17 +19,17 @@ public final class SelfFencing {
   /**
    * The action that one device runs.
    *
-   * @param terms how long it may take
+   * @param terms how long the action may take
    */
   public record Use(FenceDevice device, Aim aim, ActionTerms terms) {}
 
-  /** Whether the wish is that this node fences itself, and nobody else could do it. */
+  /** Whether the request is to fence this node, and no other fencer could do it. */
   public static boolean isWanted(FencingState state, FenceRequest request) {
     return stopsThisNode(state, request)
         && state.surroundings().view().filter(view -> isAlone(view, state.self())).isPresent();
   }
 
-  /** Whether a device would stop this node for the request. */
+  /** Whether the request would have a device turn off or reboot this node. */
   static boolean stopsThisNode(FencingState state, FenceRequest request) {
     return request.aim().target().equals(state.self())
         && !request.aim().action().byTargetItself()
@@ -41,8 +41,8 @@ public final class SelfFencing {
   }
 
   /**
-   * All that may turn this node off, in the order in which it is tried. Devices that share a level
-   * turn it off together; after that nobody is left to turn it on.
+   * The device actions that may turn this node off, in the order in which they are tried. Devices
+   * that share a level use off instead of reboot, and then no node is left to turn this node on.
    */
   public static ImmutableList<Use> plan(FencingState state, FenceRequest request) {
     FencingConfiguration configuration = state.configuration();

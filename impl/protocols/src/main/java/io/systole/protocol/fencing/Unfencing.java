@@ -1,20 +1,20 @@
 package io.systole.protocol.fencing;
 
 /**
- * Whether a device lets a node use its storage or network again when the node has joined, and who
- * has to ask it.
+ * Whether a device restores a node's access to storage or network when the node joins, and which
+ * node has to run the device.
  *
  * <p>Source: the attributes {@code automatic} and {@code on_target} of the action {@code on} in the
  * metadata of fence agents, and the meta attribute {@code provides} of a device.
  */
 public enum Unfencing {
-  /** The device switches power, which no joining node waits for. */
+  /** The device switches power, so a joining node needs no unfencing. */
   NONE,
-  /** No joining node waits for it, but only the node itself can ask for {@code on}. */
+  /** A joining node needs no unfencing, but only the target itself can run {@code on}. */
   OPTIONAL_BY_TARGET,
-  /** Any node that reaches the device can ask it. */
+  /** Any node that reaches the device can unfence the target. */
   BY_ANY_NODE,
-  /** Only the node itself can: it registers a key of its own, for example. */
+  /** Only the target can unfence itself, for example by registering its own key. */
   BY_TARGET,
   /** The agent's metadata is not known yet. */
   UNKNOWN;

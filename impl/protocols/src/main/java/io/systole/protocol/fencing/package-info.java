@@ -1,9 +1,9 @@
 /**
- * The fencing round and the history of fencing operations.
+ * The fencing protocol and the history of fencing operations.
  *
  * <p>Spec: {@code spec/fencing}, {@code spec/history}. Every fencer runs one {@link
- * io.systole.protocol.fencing.FencingMachine}: it is the originator of the rounds that its own
- * clients ask for, and the possible executor of everybody's.
+ * io.systole.protocol.fencing.FencingMachine}. A fencer is the originator of the rounds that its
+ * own clients request, and may run devices for the rounds of any fencer.
  */
 @NullMarked
 package io.systole.protocol.fencing;

@@ -62,7 +62,7 @@ public final class Join implements Machine<JoinState, JoinEvent, JoinEffect> {
     };
   }
 
-  /** Spec: Join!ViewChanged. All phases fall back to none; the election decides what comes next. */
+  /** Resets all phases until the election has a winner. Spec: Join!ViewChanged. */
   private static Step<JoinState, JoinEffect> viewChanged(JoinState state, View view) {
     return Step.to(
         state.inView(view),

@@ -5,6 +5,6 @@ import io.systole.kernel.NodeName;
 /**
  * The fixed settings of a join machine.
  *
- * @param version of the controllers' messages that this node speaks
+ * @param version the version of the controller protocol that this node uses
  */
 public record JoinConstants(NodeName self, int version) {}

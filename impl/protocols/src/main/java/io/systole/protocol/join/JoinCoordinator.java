@@ -23,7 +23,7 @@ final class JoinCoordinator {
     this.constants = constants;
   }
 
-  /** Whether this node was elected. */
+  /** Whether this node was elected DC. */
   boolean leads(JoinState state) {
     return state.dc().filter(constants.self()::equals).isPresent() && state.view().isPresent();
   }
@@ -69,9 +69,8 @@ final class JoinCoordinator {
           new JoinEffect.Say(
               new JoinMessage.JoinOffer(round.epoch(), ImmutableSortedSet.of(sender))));
     }
-    // It has left the round, or knows a greater epoch: this node may have opened that one itself
-    // and
-    // lost it in a crash.
+    // The sender has left the round, or knows a greater epoch. This node may have opened that epoch
+    // itself and forgotten it in a crash.
     return open(state.seeing(announce.seen()));
   }
 
@@ -113,7 +112,7 @@ final class JoinCoordinator {
     return integrate(state.leading(round.integrate(sender, request.cib())));
   }
 
-  /** Goes on to the choice of the CIB if nothing is missing for it any more. */
+  /** Chooses the best CIB and starts the synchronisation, once all requests have arrived. */
   private Step<JoinState, JoinEffect> integrate(JoinState state, JoinEffect... first) {
     JoinRound round = state.round().orElseThrow();
     ImmutableSortedSet<NodeName> integrated = round.in(JoinPhase.INTEGRATED);
@@ -142,7 +141,7 @@ final class JoinCoordinator {
     return BestCib.choose(summaries, constants.self()).orElse(constants.self());
   }
 
-  /** The integrated nodes whose replicas' view is the DC's: CIBs of two views can't be compared. */
+  /** The integrated nodes in the DC's replica view. CIBs of two views can't be compared. */
   private static ImmutableSortedSet<NodeName> inStepWith(HeldCib own, JoinRound round) {
     return round.in(JoinPhase.INTEGRATED).stream()
         .filter(node ->
@@ -152,7 +151,7 @@ final class JoinCoordinator {
         .collect(ImmutableSortedSet.toImmutableSortedSet(Comparator.naturalOrder()));
   }
 
-  /** Spec: Join!IntegrationOverdue. Who did not ask in time is left behind. */
+  /** Leaves out the nodes whose request is late. Spec: Join!IntegrationOverdue. */
   Step<JoinState, JoinEffect> integrationOverdue(JoinState state) {
     if (state.round().filter(r -> r.stage() == JoinStage.INTEGRATING).isEmpty()) {
       return Step.refuse(state, JoinRefusal.OTHER_STAGE);
@@ -232,7 +231,7 @@ final class JoinCoordinator {
         new JoinEffect.CompleteJoin(round.epoch(), round.in(JoinPhase.CONFIRMED)));
   }
 
-  /** Spec: Join!FinalizationOverdue. Who did not confirm in time is left behind. */
+  /** Leaves out the nodes whose confirmation is late. Spec: Join!FinalizationOverdue. */
   Step<JoinState, JoinEffect> finalizationOverdue(JoinState state) {
     if (state.round().filter(r -> r.stage() == JoinStage.FINALIZING).isEmpty()) {
       return Step.refuse(state, JoinRefusal.OTHER_STAGE);

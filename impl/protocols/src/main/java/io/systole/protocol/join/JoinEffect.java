@@ -9,27 +9,27 @@ import io.systole.kernel.ViewId;
 /** The commands of the join sequence to its shell. */
 public sealed interface JoinEffect {
 
-  /** Send to all controllers, this one included. */
+  /** Send to all controllers, including this node. */
   record Say(JoinMessage message) implements JoinEffect, Sends {}
 
-  /** Make a new epoch known to all who take orders. */
+  /** Announce a new epoch to all daemons that accept the DC's requests. */
   record OpenEpoch(Epoch epoch) implements JoinEffect, Sends {}
 
   /**
-   * Make {@code source}'s CIB everybody's; it ends as {@link JoinEvent.Synchronised} or {@link
-   * JoinEvent.SynchroniseFailed}.
+   * Have all replicas adopt the CIB of {@code source}; {@link JoinEvent.Synchronised} or {@link
+   * JoinEvent.SynchroniseFailed} follows.
    *
-   * @param replicas the view of the replicas in which the choice was made
+   * @param replicas the view of the replicas in which the source was chosen
    */
   record Synchronise(Epoch epoch, NodeName source, ViewId replicas) implements JoinEffect {}
 
-  /** Put this node's history into the CIB; it ends as {@link JoinEvent.HistoryWritten}. */
+  /** Write this node's history into the CIB; {@link JoinEvent.HistoryWritten} follows. */
   record WriteHistory(Epoch epoch) implements JoinEffect {}
 
-  /** The round is complete: this node, the DC, may decide for {@code confirmed}. */
+  /** The round is complete: this node, the DC, may manage the {@code confirmed} nodes. */
   record CompleteJoin(Epoch epoch, ImmutableSortedSet<NodeName> confirmed) implements JoinEffect {}
 
-  /** A greater epoch than that of this DC exists: elect again. */
+  /** Call a new election, because an epoch greater than this DC's exists. */
   record CallElection() implements JoinEffect {}
 
   record StartTimer(JoinTimer timer) implements JoinEffect {}

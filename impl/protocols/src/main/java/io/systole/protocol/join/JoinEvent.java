@@ -7,26 +7,26 @@ import io.systole.kernel.View;
 /** The inputs of the join sequence. */
 public sealed interface JoinEvent {
 
-  /** The engine gave a view of the controllers: whoever joined has to join again. */
+  /** The engine reports a new view of the controllers. All members have to join again. */
   record ViewChanged(View view) implements JoinEvent {}
 
   /**
    * The members of the view have elected {@code dc}.
    *
-   * @param greatest the greatest epoch that any of them has seen
+   * @param greatest the greatest epoch that any member has seen
    */
   record DcElected(NodeName dc, Epoch greatest) implements JoinEvent {}
 
-  /** An epoch became known in some other way than by an offer. */
+  /** This node has learned of an epoch from a source other than an offer. */
   record EpochSeen(Epoch epoch) implements JoinEvent {}
 
   /** This node's CIB manager has reported the summary of its CIB. */
   record CibTold(HeldCib held) implements JoinEvent {}
 
-  /** This node's CIB manager can't be asked. */
+  /** This node's CIB manager is unreachable. */
   record CibLost() implements JoinEvent {}
 
-  /** A message arrived in agreed order, maybe one's own. */
+  /** A message arrived in agreed order, possibly from this node. */
   record MessageDelivered(NodeName sender, JoinMessage message) implements JoinEvent {}
 
   /** A request arrived from a node that the DC leaves out of its round. */
@@ -47,8 +47,8 @@ public sealed interface JoinEvent {
   record TimerFired(JoinTimer timer) implements JoinEvent {}
 
   /**
-   * This DC's round {@code epoch}, which is complete, was for a part of the cluster only, and this
-   * node has come to act for the whole of it since: a round has to be held anew.
+   * A new round is needed: this DC completed the round {@code epoch} for only a part of the
+   * cluster, and now acts for the whole cluster.
    */
   record RoundWanted(Epoch epoch) implements JoinEvent {}
 }

@@ -12,7 +12,7 @@ public final class JoinInvariants {
 
   private JoinInvariants() {}
 
-  /** The conditions on states of the node {@code self}. */
+  /** The invariants for the node {@code self}. */
   public static Invariants<JoinState> of(NodeName self) {
     return Invariants.of(
         invariant(

@@ -38,8 +38,8 @@ final class JoinMember {
       return Step.refuse(state, JoinRefusal.NOT_FROM_DC);
     }
     if (epoch.compareTo(state.seen()) < 0) {
-      // The DC does not know of an epoch that this node has seen, be it that its offer is on the
-      // way, be it that the DC lost it in a crash: nobody here would take its orders.
+      // This node has seen a greater epoch, and would refuse the DC's orders. Either a newer offer
+      // is on its way, or the DC forgot that epoch in a crash.
       return Step.to(state, new JoinEffect.Say(new JoinMessage.JoinAnnounce(state.seen())));
     }
     if (!offer.to().contains(constants.self())) {
@@ -74,8 +74,8 @@ final class JoinMember {
   }
 
   /**
-   * Spec: Join!CibLost. The last summary is kept where a round depends on it: when the CIB manager
-   * is back, it is in another view, and that is a reason to leave the round.
+   * Spec: Join!CibLost. The last summary is kept if a round depends on it. When the CIB manager
+   * returns, its view differs from the summary's view, which makes this node leave the round.
    */
   Step<JoinState, JoinEffect> cibLost(JoinState state) {
     return switch (state.phase()) {
@@ -124,8 +124,8 @@ final class JoinMember {
   }
 
   /**
-   * Spec: Join!RoundRefused. The DC opened the epoch before, lost it in a crash and opened it
-   * again. Its round waits for this node, so that an announcement makes all begin anew.
+   * Spec: Join!RoundRefused. The DC has reused an epoch that it forgot in a crash. The round waits
+   * for this node, so this node announces itself, which makes the DC open a new round.
    */
   Step<JoinState, JoinEffect> roundRefused(JoinState state, Epoch epoch) {
     if (!state.offer().equals(Optional.of(epoch))) {

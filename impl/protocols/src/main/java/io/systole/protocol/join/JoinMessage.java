@@ -4,12 +4,12 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 
-/** The join messages between controllers. All members receive all of them, in one order. */
+/** The join messages between controllers. Each goes to all members, in agreed order. */
 public sealed interface JoinMessage {
 
   /**
-   * The sender wants to take part: it waits for an offer, can't go on with the round that it is in,
-   * or can't take an offer, since it has seen a greater epoch.
+   * The sender asks for an offer: it has received none, cannot continue its current round, or
+   * cannot accept an offer because it has seen a greater epoch.
    *
    * @param seen the greatest epoch that the sender knows of
    */
@@ -19,9 +19,9 @@ public sealed interface JoinMessage {
   record JoinOffer(Epoch epoch, ImmutableSortedSet<NodeName> to) implements JoinMessage {}
 
   /**
-   * The sender takes the offer.
+   * The sender accepts the offer.
    *
-   * @param version the version of the controllers' messages that the sender speaks
+   * @param version the version of the controller protocol that the sender uses
    */
   record JoinRequest(Epoch epoch, HeldCib cib, int version) implements JoinMessage {}
 

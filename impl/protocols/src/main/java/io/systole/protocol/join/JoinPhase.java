@@ -1,18 +1,18 @@
 package io.systole.protocol.join;
 
 /**
- * How far a node is in the current round, as the DC sees it. A node goes through them in this order
- * and falls back to {@link #NONE} when it is lost, refused or when a new round begins.
+ * A node's phase in the current round, as the DC sees it. A node passes the phases in this order,
+ * and falls back to {@link #NONE} when it is lost or refused, or when a new round begins.
  */
 public enum JoinPhase {
-  /** Takes no part: not offered, refused, or too slow. */
+  /** The node takes no part: it got no offer, was refused, or was too slow. */
   NONE,
   /** The DC has sent an offer. */
   WELCOMED,
-  /** Its request has arrived, with the summary of its CIB. */
+  /** The node's request has arrived, with the summary of its CIB. */
   INTEGRATED,
-  /** It has the CIB that the DC chose, and the DC's acknowledgement is on its way. */
+  /** The node has the CIB that the DC chose, and the DC's acknowledgement is on its way. */
   FINALIZED,
-  /** It has put its whole history of operations into the CIB. */
+  /** The node has written its whole history of operations into the CIB. */
   CONFIRMED
 }

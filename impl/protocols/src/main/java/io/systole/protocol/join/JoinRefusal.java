@@ -4,23 +4,23 @@ import io.systole.kernel.Refusal;
 
 /** Why the join sequence did not act on an event. */
 public enum JoinRefusal implements Refusal {
-  /** The message or answer is of another round than the current one. */
+  /** The message or answer does not belong to the current round. */
   OTHER_ROUND,
-  /** Only the coordinator of an epoch may send this, and only while it is the DC. */
+  /** The sender is not the current DC, or the epoch is not the sender's. */
   NOT_FROM_DC,
-  /** This is for the DC, and this node is not the DC. */
+  /** The message is for the DC, and this node is not the DC. */
   NOT_DC,
   /** The message is for other nodes. */
   NOT_ADDRESSED,
-  /** This offer has been taken already. */
+  /** The offer has already been accepted. */
   ALREADY_OFFERED,
   /** The node has not been offered a place, or its request was accepted already. */
   NOT_WELCOMED,
   /** The node was not acknowledged, or it has confirmed already. */
   NOT_FINALIZED,
-  /** This node has not asked for what came. */
+  /** This node is not waiting for this acknowledgement or write. */
   NOT_ASKED,
-  /** The round is not at the point at which this means something. */
+  /** The event does not apply in the round's current stage. */
   OTHER_STAGE,
   /** The event has no new information. */
   NOTHING_NEW

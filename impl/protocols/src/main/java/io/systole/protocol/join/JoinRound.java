@@ -8,12 +8,12 @@ import io.systole.kernel.NodeName;
 import java.util.Optional;
 
 /**
- * A round as its DC keeps it.
+ * The DC's state of a join round.
  *
- * @param epoch the round's name
- * @param phases of all members of the view
+ * @param epoch identifies the round
+ * @param phases the phase of each member of the view
  * @param held the CIB summary of each node whose request was accepted
- * @param source whose CIB was chosen, once it was
+ * @param source the node whose CIB was chosen; empty before the choice
  */
 public record JoinRound(
     Epoch epoch,
@@ -36,7 +36,6 @@ public record JoinRound(
     return phases.getOrDefault(node, JoinPhase.NONE);
   }
 
-  /** The nodes in that phase. */
   public ImmutableSortedSet<NodeName> in(JoinPhase phase) {
     return ImmutableSortedSet.copyOf(Maps.filterValues(phases, phase::equals).keySet());
   }
@@ -60,7 +59,7 @@ public record JoinRound(
     return new JoinRound(epoch, stage, moved, held, source);
   }
 
-  /** Leaves {@code nodes} behind: they take no part, and their CIBs count for nothing. */
+  /** Removes {@code nodes} from the round, and ignores their CIBs. */
   JoinRound without(ImmutableSortedSet<NodeName> nodes) {
     ImmutableSortedMap<NodeName, HeldCib> kept =
         ImmutableSortedMap.copyOf(Maps.filterKeys(held, node -> !nodes.contains(node)));

@@ -1,14 +1,14 @@
 package io.systole.protocol.join;
 
-/** How far the DC's round is. */
+/** The stage of the DC's join round. */
 public enum JoinStage {
   /** Requests are awaited. */
   INTEGRATING,
-  /** The best CIB is being made everybody's. */
+  /** All replicas are adopting the best CIB. */
   SYNCHRONISING,
   /** The acknowledgements are sent; confirmations are awaited. */
   FINALIZING,
-  /** All who take part are confirmed: the DC may decide. */
+  /** All participants have confirmed, so the DC may make decisions. */
   COMPLETE,
   /** The CIBs could not be synchronised; another round follows soon. */
   FAILED

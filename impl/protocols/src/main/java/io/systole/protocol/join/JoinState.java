@@ -7,14 +7,14 @@ import io.systole.kernel.View;
 import java.util.Optional;
 
 /**
- * Where a node is in the join sequence.
+ * One node's state in the join sequence.
  *
- * @param seen the greatest epoch that this node knows of; lesser ones are refused
- * @param view of the controllers, once there is one
- * @param dc who was elected in this view
- * @param phase this node's own, as a member
- * @param offer the latest offer that this node took, in this view
- * @param held what this node's CIB is like, while its CIB manager can be asked
+ * @param seen the greatest epoch that this node knows of; lesser epochs are refused
+ * @param view the view of the controllers; empty before the first view
+ * @param dc the DC that was elected in this view
+ * @param phase this node's phase as a member
+ * @param offer the epoch of the latest offer that this node accepted in this view
+ * @param held the summary of this node's CIB, while its CIB manager is reachable
  * @param round the round that this node leads, if it is the DC
  */
 @RecordBuilder
@@ -57,7 +57,7 @@ public record JoinState(
         && view.filter(View::quorate).isPresent();
   }
 
-  /** The complete round that has left the sender behind, if the message is its late answer. */
+  /** The epoch of the completed round, if the message is a late answer of a node left out. */
   public Optional<Epoch> missedBy(NodeName sender, JoinMessage message) {
     return completed()
         .filter(complete -> complete.phase(sender) == JoinPhase.NONE)

@@ -1,10 +1,10 @@
 package io.systole.protocol.join;
 
-/** How far this node is in the current round, as it sees it itself. */
+/** This node's own view of its phase in the current round. */
 public enum MemberPhase {
   /** No offer has come. */
   IDLE,
-  /** An offer has come; what this node's CIB is like is not known yet. */
+  /** An offer has come, but the summary of this node's CIB is not known yet. */
   OFFERED,
   /** The request has been sent. */
   REQUESTED,

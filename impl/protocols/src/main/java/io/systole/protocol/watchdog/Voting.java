@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How the engine counts votes. A watchdog can fence only if a part with quorum proves that no other
- * part has it. The CIB is not used here: remote and former nodes have entries there, but no votes.
+ * How the engine counts votes. A watchdog can fence only if at most one partition can have quorum.
+ * The CIB is not used here: remote and former nodes have entries there, but no votes.
  *
  * <p>Source: votequorum(5), corosync-qdevice(8).
  *
  * @param nodeVotes the votes of each node of the engine
- * @param expectedVotes the configured number, if there is one
+ * @param expectedVotes the configured number of expected votes, if there is one
  * @param device the quorum device, if there is one
  */
 public record Voting(
@@ -24,7 +24,7 @@ public record Voting(
 
   private static final int FEWEST_VOTES = 3;
 
-  /** The switches of votequorum that change which part has quorum. */
+  /** The options of votequorum that change which partition has quorum. */
   public enum Option {
     TWO_NODE,
     AUTO_TIE_BREAKER,
@@ -35,7 +35,7 @@ public record Voting(
   /**
    * An arbiter outside the cluster.
    *
-   * @param delay how long a node may wait for its vote after a change of the membership
+   * @param delay how long a node may wait for the arbiter's vote after a change of the membership
    */
   public record QuorumDevice(int votes, Duration delay) {}
 
@@ -44,9 +44,7 @@ public record Voting(
     return expectedVotes.map(Long::valueOf).orElseGet(this::total);
   }
 
-  /**
-   * The votes that give quorum whichever nodes have them. More than two ignore {@code two_node}.
-   */
+  /** The votes that always give quorum. {@code two_node} applies only to up to two nodes. */
   public long quorum() {
     return options.contains(Option.TWO_NODE) && nodeVotes.size() <= 2 ? 1 : expected() / 2 + 1;
   }
@@ -54,7 +52,7 @@ public record Voting(
   /**
    * Why watchdogs may not fence under this configuration.
    *
-   * @param timeout of this node's watchdog
+   * @param timeout the timeout of this node's watchdog
    */
   public Optional<WatchdogRefusal> refusal(Duration timeout) {
     if (options.contains(Option.TWO_NODE)) {
@@ -80,8 +78,8 @@ public record Voting(
 
   /**
    * Why watchdogs may not fence in this view. The running engine can count differently from its
-   * file: before a reload, or after {@code corosync-quorumtool -e}. A view has the quorum in nodes,
-   * so it can be compared only if each node has one vote and nothing breaks a tie.
+   * file: before a reload, or after {@code corosync-quorumtool -e}. A view states its quorum in
+   * nodes, so the check applies only if each node has one vote and there is no tie-breaker.
    */
   public Optional<WatchdogRefusal> refusal(View view) {
     boolean plain =

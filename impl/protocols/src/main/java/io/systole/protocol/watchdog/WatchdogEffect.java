@@ -8,25 +8,25 @@ public sealed interface WatchdogEffect {
 
   record Multicast(WatchdogMessage message) implements WatchdogEffect {}
 
-  /** Store for the rest of this boot that the node is fenced. If that works, acknowledge it. */
+  /** Store for the rest of this boot that this node is fenced, then acknowledge the reset. */
   record StoreReset() implements WatchdogEffect {}
 
-  /** Answer the supervisor's request. */
+  /** Answer the supervisor's request for a lease. */
   record AnswerLease(long number, Lease lease) implements WatchdogEffect {}
 
-  /** Start the timer of a wait. It replaces an earlier one. */
+  /** Start the timer of a wait, replacing any earlier timer of that wait. */
   record StartTimer(long number, Duration after) implements WatchdogEffect {}
 
-  /** End the order, with a success unless there is a failure. */
+  /** End the wait for a target's watchdog. An empty {@code failure} means success. */
   record EndWait(long number, Optional<String> failure) implements WatchdogEffect {}
 
-  /** The answers to a supervisor. */
+  /** The answers to a supervisor that asks whether it may feed the watchdog. */
   enum Lease {
-    /** The engine lives and has quorum. */
+    /** The engine is alive and has quorum. */
     GRANTED,
-    /** There is no sign of that now. */
+    /** There is no current sign that the engine is alive and has quorum. */
     WITHHELD,
-    /** The node is being fenced, and must never feed again. */
+    /** The node is being fenced, and must never feed its watchdog again. */
     REVOKED
   }
 }

@@ -11,20 +11,20 @@ public sealed interface WatchdogEvent {
 
   record MessageDelivered(NodeName sender, WatchdogMessage message) implements WatchdogEvent {}
 
-  /** The supervisor asks whether it may feed. */
+  /** The supervisor asks whether it may feed the watchdog. */
   record LeaseAsked(long number) implements WatchdogEvent {}
 
-  /** The fencing protocol has ordered a peer to fence this node by its watchdog. */
+  /** The fencing protocol has asked a peer to fence this node by this node's watchdog. */
   record OrderSeen(NodeName executor) implements WatchdogEvent {}
 
   /** This node is alone and has to fence itself. */
   record SelfFenced() implements WatchdogEvent {}
 
-  /** The fencing protocol has ordered this node to fence the target by its watchdog. */
+  /** The fencing protocol has asked this node to fence the target by the target's watchdog. */
   record WaitOrdered(long number, NodeName target, Duration length) implements WatchdogEvent {}
 
   record TimerFired(long number) implements WatchdogEvent {}
 
-  /** The device's time for the order is over. */
+  /** The fence device's timeout for the wait has expired. */
   record LimitReached(long number) implements WatchdogEvent {}
 }

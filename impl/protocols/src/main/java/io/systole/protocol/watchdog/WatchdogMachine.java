@@ -22,14 +22,14 @@ import java.util.function.BiFunction;
 /**
  * A fencer's part in watchdog fencing. Spec: {@code WatchdogNode}.
  *
- * <p>As a target, it grants its supervisor a lease for each own message that returns in a view with
- * quorum. So every lease is visible to the peers, and a hanging engine or fencer grants none. After
- * a {@link Reset} it grants no more.
+ * <p>As a target, the fencer grants its supervisor a lease for each of its own messages that
+ * returns in a view with quorum. So every lease is visible to the peers, and a hanging engine or
+ * fencer grants none. After a {@link Reset} the fencer grants no more leases.
  *
- * <p>As the executor of an order, it sends the reset and waits. Each sign of the target starts the
- * wait anew, and so does its loss before it has acknowledged the reset. The order succeeds when the
- * wait has passed with quorum and the target is no member, or when the target returns from another
- * boot.
+ * <p>To fence another node, the fencer sends the reset and waits. The wait restarts at each sign of
+ * life from the target, and when the target is lost before it has acknowledged the reset. The
+ * fencing succeeds when the wait has passed with quorum and the target is not a member, or when the
+ * target returns with another boot id.
  */
 public final class WatchdogMachine
     implements Machine<WatchdogState, WatchdogEvent, WatchdogEffect> {
@@ -58,7 +58,7 @@ public final class WatchdogMachine
 
   private static Step<WatchdogState, WatchdogEffect> viewChanged(WatchdogState before, View view) {
     if (!view.quorate()) {
-      // A node can boot and start resources in the other part, unseen from here.
+      // Forget the boots: a node can boot and start resources unseen in the other partition.
       return each(
           before.in(view).withBoots(ImmutableSortedMap.of()), WatchdogMachine::withoutQuorum);
     }
@@ -98,8 +98,9 @@ public final class WatchdogMachine
   }
 
   /**
-   * An executor outside this group sends no reset, so its order counts as one. The order arrives in
-   * another group; the view of this one is current when an own message has returned.
+   * Revokes the lease if the peer that fences this node is outside this group, and so sends no
+   * reset. The fencing request arrives in another group, so the check waits until a message of this
+   * node has returned, which proves that this group's view is current.
    */
   private static WatchdogState obeyOldPeer(WatchdogState state) {
     boolean old = state.orderedBy().filter(peer -> !state.isMember(peer)).isPresent();
@@ -122,7 +123,7 @@ public final class WatchdogMachine
         });
   }
 
-  /** An empty mark proves nothing. */
+  /** Whether two boot ids are known to differ. An empty id proves nothing. */
   private static boolean differ(String boot, String other) {
     return !boot.isEmpty() && !other.isEmpty() && !boot.equals(other);
   }
@@ -138,7 +139,7 @@ public final class WatchdogMachine
             .build());
   }
 
-  /** Sends the message that is open. A change of the view can lose it. */
+  /** Sends or repeats the wait's current message, since a view change can lose it. */
   private static Step<WatchdogState, WatchdogEffect> repeat(WatchdogState state, Wait wait) {
     if (wait.passed()) {
       return Step.to(state, new Multicast(new Waited(wait.number(), wait.round())));
@@ -149,7 +150,7 @@ public final class WatchdogMachine
         : Step.to(state, new Multicast(new Reset(wait.target(), boot)));
   }
 
-  /** This node's view may be outdated, so only a message that returns ends the wait. */
+  /** The view may be outdated, so the wait ends only when {@code Waited} is delivered. */
   private static Step<WatchdogState, WatchdogEffect> passed(WatchdogState state, Wait before) {
     Wait wait = before.pass();
     return repeat(state.with(wait), wait);

@@ -6,21 +6,21 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * The messages of the group {@code watchdog}. A boot is the mark of one run of a node, from power
- * on to power off; it is empty if the node cannot keep one.
+ * The messages of the group {@code watchdog}. A boot id identifies one run of a node, from power on
+ * to power off; it is empty if the node cannot store one.
  */
 public sealed interface WatchdogMessage {
 
   /** The sender feeds its watchdog if this message returns to it in a view with quorum. */
   record Alive(long number, String boot) implements WatchdogMessage {}
 
-  /** This boot of the target must never feed again. */
+  /** The target must not feed its watchdog again during this boot. */
   record Reset(NodeName target, String boot) implements WatchdogMessage {}
 
-  /** The sender has stored a reset, and feeds no more in this boot. */
+  /** The sender has stored a reset, and stops feeding its watchdog for this boot. */
   record Acknowledged() implements WatchdogMessage {}
 
-  /** The sender's wait has passed. It counts if no sign of the target is delivered before it. */
+  /** The sender's wait has passed. Void if a sign of life of the target is delivered first. */
   record Waited(long number, long round) implements WatchdogMessage {}
 
   default Element encode() {

@@ -26,10 +26,10 @@ public record WatchdogPolicy(WatchdogWait option, boolean ignoresQuorum) {
   }
 
   /**
-   * The wait or the refusal for each node that has a watchdog. A node without quorum waits for
-   * none, because it may be the one that is to be fenced.
+   * The wait or the refusal for each node that has a watchdog. Without quorum there are no targets,
+   * because this node may be the one that is to be fenced.
    *
-   * @param resetTimes the longest time until each node's reset. An older version reports none
+   * @param resetTimes the longest time until each node's reset; older versions do not report it
    */
   public WatchdogTargets targets(
       boolean quorate, Map<NodeName, Duration> timeouts, Map<NodeName, Duration> resetTimes) {

@@ -11,10 +11,10 @@ import java.util.Optional;
 /**
  * The state of {@link WatchdogMachine}.
  *
- * @param boot of this node, as in {@link WatchdogMessage}
+ * @param boot this node's boot id; see {@link WatchdogMessage}
  * @param revoked whether this node is being fenced
  * @param orderedBy a peer that fences this node, and may be too old to send a reset
- * @param boots of the other nodes, as seen since this node has quorum
+ * @param boots the boot ids of the other nodes, as seen since this node gained quorum
  */
 @RecordBuilder
 public record WatchdogState(
@@ -28,9 +28,9 @@ public record WatchdogState(
     implements WatchdogStateBuilder.With {
 
   /**
-   * An order to fence a node.
+   * The wait for a target's watchdog to reset the target.
    *
-   * @param round how often the wait has begun anew
+   * @param round how often the wait has been started
    * @param passed whether the timer of this round has fired
    * @param acknowledged whether the target has stored the reset
    */
@@ -55,7 +55,7 @@ public record WatchdogState(
     }
   }
 
-  /** A fencer that has just started, and has found a stored reset or not. */
+  /** A fencer that has just started; {@code revoked} is true if it found a stored reset. */
   public static WatchdogState initial(NodeName self, String boot, boolean revoked) {
     return new WatchdogState(
         self,

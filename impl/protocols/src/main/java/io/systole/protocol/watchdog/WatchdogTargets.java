@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * The nodes that have a watchdog, as the controller passes them to the fencer in the device {@code
  * watchdog}. A refused node is a target too, so that its fencing fails with the reason.
  *
- * @param waits how long to wait for each node that its watchdog can fence
+ * @param waits the time to wait for each node that can be fenced by its watchdog
  */
 public record WatchdogTargets(
     ImmutableSortedMap<NodeName, Duration> waits,
@@ -31,13 +31,13 @@ public record WatchdogTargets(
   public static final WatchdogTargets NONE =
       new WatchdogTargets(ImmutableSortedMap.of(), ImmutableSortedMap.of());
 
-  /** The priority that marks the device of a version that only sleeps. */
+  /** The priority that marks the watchdog device of an older version, which only sleeps. */
   private static final int OLD_PRIORITY = -1_000_000;
 
-  /** Any device that can switch the node off is faster and surer. */
+  /** A very low priority: any device that can switch the node off is faster and surer. */
   private static final int LAST_RESORT = OLD_PRIORITY + 1;
 
-  /** The device may take two waits and this time: a target that rejoins restarts the wait. */
+  /** The device's timeout is this margin plus two waits: a rejoining target restarts the wait. */
   private static final Duration MARGIN = Duration.ofSeconds(10);
 
   private static final String WAIT = "wait-";
@@ -73,7 +73,7 @@ public record WatchdogTargets(
     return Optional.of(device.build());
   }
 
-  /** Reads the targets from the device. One that an administrator has defined has none. */
+  /** Reads the targets from the device. A device defined by an administrator has none. */
   public static WatchdogTargets of(FenceDevice device) {
     if (device.priority() != LAST_RESORT) {
       return NONE;
@@ -92,14 +92,14 @@ public record WatchdogTargets(
         ImmutableSortedMap.copyOf(waits), ImmutableSortedMap.copyOf(refusals));
   }
 
-  /** Why the node has no wait. */
+  /** Why the node cannot be fenced by its watchdog; empty if it can. */
   public Optional<WatchdogRefusal> refusal(NodeName node) {
     return waits.containsKey(node)
         ? Optional.empty()
         : Optional.of(refusals.getOrDefault(node, WatchdogRefusal.NO_WATCHDOG));
   }
 
-  /** The reply without the device of a peer that would only sleep and then report a success. */
+  /** Removes the watchdog offer of an older peer, which would only sleep and report success. */
   public static FencingMessage.QueryReply withoutOldOffer(FencingMessage.QueryReply reply) {
     return new FencingMessage.QueryReply(
         reply.operation(),
