@@ -126,7 +126,7 @@ public final class CibFacts {
         state.leadership().obstacle());
   }
 
-  /** Empty while the fencer is away, and before the first epoch. */
+  /** The event to send the devices. Empty without a fencer, and before the first epoch. */
   public Optional<StatusEvent.DevicesDue> devicesDue() {
     return Optional.of(facts.seen())
         .filter(epoch -> facts.has(Service.FENCER) && epoch.number() != 0)
@@ -138,7 +138,7 @@ public final class CibFacts {
     return upToDate().map(round -> new StatusEvent.AttributesDue(round.members(), ids()));
   }
 
-  /** The DC compares the CIB with its own knowledge only once the CIB has all its edits. */
+  /** The DC's round, but only once the CIB has all of the DC's edits and can be compared. */
   private Optional<DcRound> upToDate() {
     return state
         .dc()
@@ -151,7 +151,7 @@ public final class CibFacts {
     return upToDate().flatMap(_ -> facts.view()).map(facts.nodes()::faults);
   }
 
-  /** Whether the node is a remote one that is certain to hold nothing. */
+  /** Whether the node is a remote node that certainly holds no resource. */
   public boolean holdsNothing(NodeName node) {
     return RemoteFencing.showsNothing(status.cib(), node, facts.dcRound().members())
         && !state.ledger().mayHold(node);
@@ -165,7 +165,7 @@ public final class CibFacts {
         facts.view().isPresent());
   }
 
-  /** Whether the DC has allowed a node to go. */
+  /** Whether the DC has allowed the node to leave. */
   public boolean isLetGo(NodeName node) {
     return state.proposals().holdsShutdownOf(node) || facts.nodes().isExpectedDown(node);
   }
@@ -176,7 +176,7 @@ public final class CibFacts {
     return new PlannerEvent.ResultRead(new ResultReader(status).read(result), resultFacts());
   }
 
-  /** Empty without the attributes, which show the failures that were counted. */
+  /** The failures in the CIB. Empty until the attributes show which ones were counted. */
   public Optional<PlannerEvent> failuresFound() {
     return state
         .dc()
@@ -250,7 +250,7 @@ public final class CibFacts {
         task.key().filter(key -> state.ledger().underWay(key).isPresent()));
   }
 
-  /** The action of the running plan that waits for an order: its own, or one of an earlier plan. */
+  /** The action of the running plan that waits for an order of this or an earlier plan. */
   public Optional<GraphAction> awaiting(TransitionKey key) {
     boolean own =
         key.coordinator().equals(facts.machines().constants().uuid())
@@ -265,7 +265,7 @@ public final class CibFacts {
         .flatMap(run -> action.filter(run::isStarted).flatMap(run.graph()::action));
   }
 
-  /** The action of a fencing, if the running plan is the last that had it. */
+  /** The action of a fencing task, if the task belongs to the running plan. */
   public Optional<PlannedAction> actionOf(FencingTask task) {
     return state
         .transition()
@@ -297,8 +297,8 @@ public final class CibFacts {
   }
 
   /**
-   * The scheduler trusts the history of an awaited node that is shown as online, although it cannot
-   * report.
+   * The limits for admitting orders. The scheduler trusts the history of a node that is shown as
+   * online without a controller, so the limits record whether such a node exists.
    */
   public ActionLimits limits() {
     return status
@@ -316,7 +316,7 @@ public final class CibFacts {
     return new LedgerEvent.FencingOrdered(node, down && !facts.dcRound().isFencing(node));
   }
 
-  /** The order for an entry that the ledger has recorded. Only the running plan has unsent ones. */
+  /** The event that sends a recorded entry's order. Only the running plan has unsent orders. */
   public OrdersEvent.OrderRecorded orderRecorded(LedgerEntry intent) {
     DcRound round = facts.dcRound();
     // Members of an earlier release report no places, and confirm no order.
@@ -328,7 +328,7 @@ public final class CibFacts {
         witnessed ? witnesses().findFirst() : Optional.empty());
   }
 
-  /** The member that confirms the order of a migration after this one. */
+  /** The next member after {@code last} that has to confirm the order of a migration. */
   public Optional<NodeName> witnessAfter(NodeName last) {
     return witnesses().filter(node -> node.compareTo(last) > 0).findFirst();
   }

@@ -7,9 +7,9 @@ import io.systole.kernel.Step;
 import java.util.Optional;
 
 /**
- * The controller of a node. It passes each event to the machines that it concerns, and each effect
- * of one machine to the next or to the shell. Its only own decisions are the order and the
- * conditions of the {@link Observations} after each event.
+ * The controller of a node. It passes each event to the machines concerned, and each effect of a
+ * machine to the next machine or to the shell. It decides only the sequence and the conditions of
+ * the {@link Observations} after each event.
  */
 public final class Controller
     implements ComposedMachine<ControllerState, ControllerEvent, ControllerEffect> {

@@ -12,10 +12,10 @@ import java.time.Duration;
 /**
  * The settings with which a controller starts. Only the {@link NodeList} can change later.
  *
- * @param nodes all nodes that the cluster is configured to have, with their ids
- * @param uuid names this run of the controller in transition keys
- * @param watchdogTimeout after which this node's watchdog resets it; zero if it has none
- * @param watchdogResetTime how long the peers have to wait for that watchdog
+ * @param nodes all configured nodes of the cluster, with their ids
+ * @param uuid the id of this run of the controller in transition keys
+ * @param watchdogTimeout the timeout of this node's watchdog; zero without a watchdog
+ * @param watchdogResetTime how long the peers have to wait for this node's watchdog
  * @param facts the options that the cluster sets itself, such as {@code dc-version}
  * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
  * @param places how many operations this node runs at once, unless the cluster sets a limit
@@ -32,10 +32,10 @@ public record ControllerConstants(
     ActionLimits.Places places,
     Duration startTimeout) {
 
-  /** The version of the controllers' messages that this program speaks. */
+  /** The version of the controllers' messages that this release uses. */
   public static final int MESSAGE_VERSION = 1;
 
-  /** A node that gives its daemons the least time. */
+  /** Settings with a start timeout of zero, which gives the daemons the minimum time. */
   public ControllerConstants(
       NodeName self,
       ImmutableSortedMap<NodeName, String> nodes,
@@ -57,7 +57,7 @@ public record ControllerConstants(
         Duration.ZERO);
   }
 
-  /** A node that sets no options. */
+  /** Settings of a node that sets no cluster options. */
   public ControllerConstants(
       NodeName self,
       ImmutableSortedMap<NodeName, String> nodes,
@@ -74,7 +74,7 @@ public record ControllerConstants(
         NodePlaces.UNREPORTED);
   }
 
-  /** A node without a watchdog. */
+  /** Settings of a node without a watchdog. */
   public ControllerConstants(
       NodeName self, ImmutableSortedMap<NodeName, String> nodes, String uuid) {
     this(self, nodes, uuid, Duration.ZERO);

@@ -16,16 +16,16 @@ import java.util.Optional;
 /** The commands of a node's controller to its shell. */
 public sealed interface ControllerEffect {
 
-  /** Send to all members of the group {@code controller}, this one included. */
+  /** Send a message to all members of the group {@code controller}, this node included. */
   record Multicast(ControllerMessage message) implements ControllerEffect, Sends {}
 
-  /** Make this epoch known in the group {@code epoch}. */
+  /** Announce the epoch in the group {@code epoch}. */
   record AnnounceEpoch(Epoch epoch) implements ControllerEffect, Sends {}
 
   /** Join the groups {@code controller} and {@code epoch}; a view follows. */
   record EnterGroups() implements ControllerEffect {}
 
-  /** Leave these groups, so that the other controllers go on without this one. */
+  /** Leave the controller's groups, so that the other controllers go on without this node. */
   record LeaveGroups(String reason) implements ControllerEffect {}
 
   record StartTimer(Timer timer, Duration after) implements ControllerEffect {}
@@ -34,21 +34,21 @@ public sealed interface ControllerEffect {
 
   /**
    * Propose edits, all or none, to this node's CIB manager. The answer is {@link
-   * ControllerEvent.EditsAccepted} or {@link ControllerEvent.EditsRefused}; there is none if the
+   * ControllerEvent.EditsAccepted} or {@link ControllerEvent.EditsRefused}; no answer comes if the
    * CIB manager is lost meanwhile.
    *
-   * @param number names the proposal
-   * @param epoch under which a DC proposes; replicas that were synchronised under a greater one
-   *     refuse. Empty for a node's edits of its own status.
+   * @param number the id of the proposal
+   * @param epoch the proposing DC's epoch. Replicas that were synchronised under a greater epoch
+   *     refuse the edits. Empty for a node's edits of its own status.
    */
   record ProposeEdits(long number, Optional<Epoch> epoch, ImmutableList<CibEdit> edits)
       implements ControllerEffect {}
 
   /**
-   * Make {@code source}'s CIB everybody's under this epoch.
+   * Copy the CIB of {@code source} to all replicas under this epoch.
    *
-   * @param replicas the view of the CIB managers for which the source was chosen; in another one
-   *     the choice may be wrong, and the request is to fail
+   * @param replicas the view of the CIB managers for which the source was chosen. In another view
+   *     the choice may be wrong, so the request must fail
    * @param decision whether this epoch becomes the term of the CIB
    */
   record SynchroniseCib(Epoch epoch, NodeName source, ViewId replicas, TermDecision decision)
@@ -65,23 +65,24 @@ public sealed interface ControllerEffect {
    */
   record StoreVotes(Votes votes) implements ControllerEffect {}
 
-  /** Ask the scheduler what to do; it answers with the number. */
+  /** Ask the scheduler for a plan. The answer carries the same number. */
   record AskScheduler(long number, Element cib) implements ControllerEffect {}
 
   /**
-   * Have this node's executor do an {@code <rsc_op>} of the graph. It may be sent again with the
-   * same key, and is then the same order. One with the operation {@code delete} asks to forget the
-   * resource; the answer is {@link ControllerEvent.ResourceForgotten}.
+   * Have this node's executor run an {@code <rsc_op>} of the graph. A repetition with the same key
+   * counts as the same order. The operation {@code delete} makes the executor forget the resource;
+   * its answer is {@link ControllerEvent.ResourceForgotten}.
    *
-   * @param operation with the key as its {@code transition-key}
+   * @param operation the {@code <rsc_op>}, with the key as its {@code transition-key}
    */
   record Execute(Epoch epoch, TransitionKey key, Element operation) implements ControllerEffect {}
 
   /**
-   * Have this node's executor no longer repeat what the {@code <rsc_op>} names; the answer is
-   * {@link ControllerEvent.OperationCancelled}, also if nothing was repeated.
+   * Have this node's executor cancel a recurring operation. The answer is {@link
+   * ControllerEvent.OperationCancelled}, also if no such operation was running.
    *
-   * @param operation with {@code CRM_meta_operation} and {@code CRM_meta_interval}
+   * @param operation an {@code <rsc_op>} with {@code CRM_meta_operation} and {@code
+   *     CRM_meta_interval}
    */
   record CancelOperation(Epoch epoch, TransitionKey key, Element operation)
       implements ControllerEffect {}
@@ -89,7 +90,7 @@ public sealed interface ControllerEffect {
   /**
    * Have this node's executor forget a failure that was cleaned up. There is no answer.
    *
-   * @param node this one, or a remote node that it holds
+   * @param node this node, or a remote node whose connection this node holds
    * @param failure the {@code <lrm_rsc_op>} that the CIB had
    */
   record ForgetFailure(NodeName node, String resource, Element failure)
@@ -101,22 +102,22 @@ public sealed interface ControllerEffect {
   record AskHistory(Epoch epoch) implements ControllerEffect {}
 
   /**
-   * Send this node's devices to its fencer.
+   * Send this node's fence devices to its fencer.
    *
-   * @param devices the body of the fencer's request of that name, without the epoch
+   * @param devices the body of the fencer's request {@code devices}, without the epoch
    */
   record PushDevices(Epoch epoch, Element devices) implements ControllerEffect {}
 
   /**
    * Ask this node's fencer to fence; the answer is {@link ControllerEvent.FenceEnded}.
    *
-   * @param timeout of each device that is configured with none
-   * @param delay how long to wait first, so that the target can win if it fences this node
+   * @param timeout the timeout of each device that has no timeout of its own
+   * @param delay the wait before the fencing, so that the target can win if it fences this node
    */
   record Fence(Epoch epoch, NodeName target, String action, Duration timeout, Duration delay)
       implements ControllerEffect {
 
-    /** Without a delay. */
+    /** A fencing without a delay. */
     public Fence(Epoch epoch, NodeName target, String action, Duration timeout) {
       this(epoch, target, action, timeout, Duration.ZERO);
     }
@@ -125,7 +126,7 @@ public sealed interface ControllerEffect {
   /**
    * Set a node attribute.
    *
-   * @param value may be {@code value++} to add one; empty to remove it
+   * @param value the new value, {@code value++} to add one, or empty to remove the attribute
    */
   record UpdateAttribute(NodeName node, String name, Optional<String> value)
       implements ControllerEffect {}
@@ -134,27 +135,24 @@ public sealed interface ControllerEffect {
   record PurgeAttributes(NodeName node) implements ControllerEffect {}
 
   /**
-   * This node counts as fenced and yet runs: end all that it runs, and its daemons, at once.
+   * This node counts as fenced but still runs: end its resources and its daemons at once.
    *
-   * @param panic whether the machine is to be restarted at once
+   * @param panic whether to reboot the host at once
    */
   record StopAtOnce(boolean panic, String reason) implements ControllerEffect {}
 
-  /**
-   * This node holds nothing and can't take part as it is configured: end its daemons until that is
-   * corrected.
-   */
+  /** End the daemons: this node is misconfigured, can't take part, and holds no resource. */
   record EndMisconfigured(String reason) implements ControllerEffect {}
 
   /** This node may leave: nothing runs on it, or it has waited long enough. */
   record LeaveCompleted(String reason) implements ControllerEffect {}
 
   /**
-   * As {@link Fence}, unless another fencing of the target is pending or has succeeded since the
-   * epoch before. The answer is {@link ControllerEvent.EarlyFencingDeclined} then.
+   * Like {@link Fence}, unless another fencing of the target is pending or has succeeded since the
+   * previous epoch. In that case the answer is {@link ControllerEvent.EarlyFencingDeclined}.
    */
   record FenceEarly(Fence fence) implements ControllerEffect {}
 
-  /** Log a condition that only an administrator can end. */
+  /** Log a problem that only an administrator can solve. */
   record Warn(String text) implements ControllerEffect {}
 }

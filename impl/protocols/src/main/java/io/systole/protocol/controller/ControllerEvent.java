@@ -33,13 +33,13 @@ public sealed interface ControllerEvent {
 
   // From the engine.
 
-  /** The engine gave a view of the group {@code controller}. */
+  /** The engine has delivered a new view of the group {@code controller}. */
   record ViewChanged(View view) implements ControllerEvent {}
 
-  /** A message arrived in the group {@code controller}, maybe one's own. */
+  /** A message has arrived in the group {@code controller}, possibly from this node. */
   record MessageDelivered(NodeName sender, ControllerMessage message) implements ControllerEvent {}
 
-  /** An epoch became known in the group {@code epoch}. */
+  /** An epoch was announced in the group {@code epoch}. */
   record EpochSeen(Epoch epoch) implements ControllerEvent {}
 
   /** Another controller is in the view, and has sent no sign of life for a long time. */
@@ -52,24 +52,24 @@ public sealed interface ControllerEvent {
   /** A daemon of this node answers, for the first time or again. */
   record Connected(Service service) implements ControllerEvent {}
 
-  /** A daemon of this node has refused an order of an epoch, since it knows a greater one. */
+  /** A daemon of this node has refused a request, because the daemon knows a greater epoch. */
   record EpochRefused(Epoch refused, Epoch known) implements ControllerEvent {}
 
-  /** A daemon of this node is gone; what was asked of it will not be answered. */
+  /** A daemon of this node is gone. Pending requests to the daemon get no answer. */
   record Disconnected(Service service) implements ControllerEvent {}
 
   /**
-   * The CIB of this node is now this.
+   * This node has a new version of the CIB.
    *
-   * @param nowSeconds the time, since 1970, for rules in the CIB that depend on it
+   * @param nowSeconds the time since 1970, for the CIB's rules that depend on the time
    */
   record CibChanged(Cib cib, long nowSeconds) implements OfCib {}
 
   /**
    * This node's CIB manager reports the state of its CIB.
    *
-   * @param seen the greatest epoch that it has seen, in this run or an earlier one
-   * @param synchronised whether it accepts changes; false after each change of the replicas' view
+   * @param seen the greatest epoch that the CIB manager has seen, also before a restart
+   * @param synchronised whether changes are accepted; false after each change of the replicas' view
    */
   record CibStateChanged(
       HeldCib held, Epoch seen, boolean synchronised, Optional<Survivors> survivors)
@@ -80,39 +80,39 @@ public sealed interface ControllerEvent {
 
   record CibSynchroniseFailed(Epoch epoch, String reason) implements OfCib {}
 
-  /** This node's replica does not take part in a round, since it has done so before. */
+  /** This node's replica refuses a round, because it has already taken part in that round. */
   record CibRoundRefused(Epoch epoch) implements OfCib {}
 
-  /** This node's replica can't store the CIB; without a fault, it stores the CIB again. */
+  /** This node's replica can't store the CIB. An empty fault means that storing works again. */
   record DiskChanged(Optional<String> fault) implements OfCib {}
 
-  /** The engine's list of nodes was read anew. */
+  /** The engine's list of nodes was read again. */
   record NodesListed(NodeList list) implements ControllerEvent {}
 
   /** The votes of {@link ControllerEffect.StoreVotes} are on stable storage. */
   record VotesStored(Votes votes) implements ControllerEvent {}
 
-  /** The votes of {@link ControllerEffect.StoreVotes} may be on stable storage or not. */
+  /** Storing the votes of {@link ControllerEffect.StoreVotes} has failed, with unknown effect. */
   record VotesNotStored() implements ControllerEvent {}
 
   /**
-   * The changes that wait for a fencing are other ones now.
+   * The set of changes that wait for a fencing has changed.
    *
-   * @param cib the configuration as it would be after them; empty if none waits
+   * @param cib the configuration after the waiting changes; empty if no change waits
    */
   record ChangesHeld(Optional<Cib> cib) implements OfCib {}
 
   /**
    * The edits of {@link ControllerEffect.ProposeEdits} with this number are in the CIB.
    *
-   * @param version of the CIB that has them
+   * @param version the version of the CIB that has the edits
    */
   record EditsAccepted(long number, CibVersion version) implements OfCib {}
 
   /**
    * The edits of {@link ControllerEffect.ProposeEdits} with this number are not in the CIB.
    *
-   * @param again whether the same edits may be accepted later, as when replicas are not in step
+   * @param again whether a retry may succeed, for example once the replicas are synchronised
    */
   record EditsRefused(long number, boolean again, String reason) implements OfCib {}
 
@@ -128,35 +128,35 @@ public sealed interface ControllerEvent {
   /**
    * An operation has ended on this node's executor, or a recurring one has a new result.
    *
-   * @param key of the order
+   * @param key the key of the order
    * @param rc the exit status
-   * @param result an {@code <lrm_resource>} around the entries for the CIB; none for a notification
+   * @param result an {@code <lrm_resource>} with the entries for the CIB; a notification has none
    */
   record Executed(TransitionKey key, int rc, Element result) implements OfExecutor {}
 
-  /** The executor did not take an order. */
+  /** The executor has refused an order. */
   record ExecuteRefused(TransitionKey key, String reason) implements OfExecutor {}
 
-  /** The executor does not have an order, and takes none of that transition any more. */
+  /** The executor does not know the order, and accepts no more orders of its transition. */
   record OrderOutdated(TransitionKey key) implements OfExecutor {}
 
-  /** The executor no longer repeats the operation that the order was about. */
+  /** The executor has cancelled the recurring operation that the order names. */
   record OperationCancelled(TransitionKey key) implements OfExecutor {}
 
-  /** The executor has forgotten the resource that the order was about. */
+  /** The executor has forgotten the resource that the order names. */
   record ResourceForgotten(TransitionKey key, String resource) implements OfExecutor {}
 
   /**
-   * All that this node's executor knows, with what is under way as pending.
+   * The whole history of this node's executor. Running operations are listed as pending.
    *
-   * @param history {@code <lrm_resources>}
+   * @param history an {@code <lrm_resources>}
    */
   record HistoryTold(Element history) implements OfExecutor {}
 
   /**
    * The answer to {@link ControllerEffect.Fence}.
    *
-   * @param nowSeconds since 1970, for the attribute that records when a node was unfenced
+   * @param nowSeconds the time since 1970, for the attribute that records when a node was unfenced
    */
   record FenceEnded(
       Epoch epoch,
@@ -167,7 +167,7 @@ public sealed interface ControllerEvent {
       long nowSeconds)
       implements OfFencer {
 
-    /** An end whose time does not matter. */
+    /** A result whose time does not matter. */
     public FenceEnded(
         Epoch epoch, NodeName target, String action, boolean succeeded, String reason) {
       this(epoch, target, action, succeeded, reason, 1);
@@ -177,10 +177,10 @@ public sealed interface ControllerEvent {
   /**
    * This node's fencer has received the result of a fencing, whoever requested it.
    *
-   * @param asOf the greatest epoch that its originator had seen when it was asked for, if known
-   * @param own whether this controller has asked for it, so that {@link FenceEnded} follows
-   * @param ofThisBoot if this node is the target and a boot is named, whether that is its present
-   *     one
+   * @param asOf the greatest epoch that the originator had seen at the request, if known
+   * @param own whether this controller requested the fencing, so that {@link FenceEnded} follows
+   * @param ofThisBoot whether the fencing names this node's current boot. Empty if the target is
+   *     another node, or if no boot is named
    */
   record FencingHeard(
       NodeName target,
@@ -197,7 +197,7 @@ public sealed interface ControllerEvent {
       this(target, action, succeeded, asOf, own, Optional.empty());
     }
 
-    /** A fencing that may be this controller's own. */
+    /** A fencing that this controller may have requested. */
     public FencingHeard(NodeName target, String action, boolean succeeded, Optional<Epoch> asOf) {
       this(target, action, succeeded, asOf, true);
     }
@@ -206,9 +206,8 @@ public sealed interface ControllerEvent {
   /**
    * The fencers' history of a node that was just fenced.
    *
-   * @param ago how long ago each fencing has succeeded that the cluster had asked for, not an
-   *     administrator
-   * @param inARow how many fencings were needed since the node last worked, this one included
+   * @param ago the age of each successful fencing that the cluster, not an administrator, requested
+   * @param inARow how many fencings were needed since the node last worked, the latest included
    */
   record FencingsRemembered(
       NodeName target, ImmutableList<Duration> ago, @OmittedIfEmpty long inARow)
@@ -219,7 +218,7 @@ public sealed interface ControllerEvent {
     }
   }
 
-  /** A node attribute has a new value, or none. */
+  /** A node attribute was set or removed. */
   record AttributeChanged(NodeName node, String name, Optional<String> value)
       implements ControllerEvent {}
 
@@ -230,9 +229,9 @@ public sealed interface ControllerEvent {
   // From the administrator.
 
   /**
-   * This node is to leave the cluster in order.
+   * This node is asked to shut down cleanly.
    *
-   * @param nowSeconds since 1970, the value of the shutdown attribute
+   * @param nowSeconds the time since 1970, which becomes the value of the shutdown attribute
    */
   record LeaveRequested(long nowSeconds) implements ControllerEvent {}
 
@@ -242,6 +241,6 @@ public sealed interface ControllerEvent {
   /** An administrator has confirmed that the node is off. Its {@link FencingHeard} follows. */
   record ConfirmedOff(NodeName node) implements OfFencer {}
 
-  /** This node's replica has other notices for the status. */
+  /** The notices that this node's replica has for the status have changed. */
   record NoticesChanged(ReplicaNotices notices) implements OfCib {}
 }

@@ -18,7 +18,7 @@ public final class ControllerInvariants {
 
   private ControllerInvariants() {}
 
-  /** The conditions on states of the node {@code self}, with those of the machines within. */
+  /** The invariants of the node {@code self}, including those of the controller's machines. */
   public static Invariants<ControllerState> of(NodeName self) {
     Invariants<JoinState> join = JoinInvariants.of(self);
     return Invariants.of(

@@ -11,8 +11,8 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * The messages between controllers, in the group {@code controller}. All members receive all of
- * them.
+ * The messages between controllers, in the group {@code controller}. Every member receives every
+ * message.
  */
 public sealed interface ControllerMessage {
 
@@ -21,8 +21,9 @@ public sealed interface ControllerMessage {
   /**
    * A message of the join sequence.
    *
-   * @param report with a request, if the sender counts votes
-   * @param keepers with an acknowledgement, if the DC and all members count votes
+   * @param report the sender's votes; only in a request, and only if the sender counts votes
+   * @param keepers the replicas that count in the term; only in an acknowledgement, and only if the
+   *     DC and all members count votes
    */
   record JoinSaid(JoinMessage message, Optional<VoteReport> report, Optional<Keepers> keepers)
       implements ControllerMessage {
@@ -33,18 +34,18 @@ public sealed interface ControllerMessage {
     }
   }
 
-  /** The sender has moved votes, and has stored that. */
+  /** The sender has moved votes, and has stored the move. */
   record VotesMoved(VoteReport report) implements ControllerMessage {}
 
   /**
-   * The DC orders {@code to} to have its executor do this.
+   * The DC orders the node {@code to} to have its executor run an operation.
    *
    * @param operation the graph's {@code <rsc_op>}
    */
   record OperationOrdered(Epoch epoch, NodeName to, TransitionKey key, Element operation)
       implements ControllerMessage {}
 
-  /** The DC asks {@code witness} to confirm an order, or the witness does so. */
+  /** The DC's request that {@code witness} confirm an order, or the witness's confirmation. */
   record OrderWitnessed(NodeName witness, OperationOrdered order) implements ControllerMessage {}
 
   /**

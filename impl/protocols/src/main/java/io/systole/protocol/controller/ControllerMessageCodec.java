@@ -19,7 +19,7 @@ import io.systole.xml.Element;
 import io.systole.xml.RequiredAttributes;
 import java.util.Optional;
 
-/** The controllers' messages as XML. */
+/** Converts the controllers' messages to and from XML. */
 public final class ControllerMessageCodec {
 
   private ControllerMessageCodec() {}
@@ -56,7 +56,7 @@ public final class ControllerMessageCodec {
   /**
    * Reads a message.
    *
-   * @throws IllegalArgumentException if it is none, with what is wrong with it
+   * @throws IllegalArgumentException if the element is not a valid message
    */
   public static ControllerMessage decode(Element element) {
     return switch (element.name()) {

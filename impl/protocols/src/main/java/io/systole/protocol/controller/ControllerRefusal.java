@@ -6,6 +6,6 @@ import io.systole.kernel.Refusal;
 public enum ControllerRefusal implements Refusal {
   /** This node has left the cluster, or may leave at any moment. */
   LEFT,
-  /** Nothing follows from it. */
+  /** The event changes no state and has no effect. */
   NOTHING_TO_DO
 }

@@ -58,7 +58,7 @@ public record ControllerState(
     return join.seen();
   }
 
-  /** Present if this node is the DC of a complete round. */
+  /** The DC's round. Present only if this node is the DC of a complete round. */
   public Optional<DcRound> dc() {
     return nodes.dcRound();
   }

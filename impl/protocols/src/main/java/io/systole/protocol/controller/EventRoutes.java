@@ -43,7 +43,7 @@ final class EventRoutes {
         to.join.send(new JoinEvent.RoundRefused(refused));
       }
       case ControllerEvent.MemberSilent(NodeName member) -> {
-        // An election, or a round of this DC, has the member fenced unless it answers in time.
+        // Start an election, or a round on the DC. Either fences the member unless it answers.
         to.election.sendIfAny(now ->
             now.state()
                 .join()
@@ -105,7 +105,7 @@ final class EventRoutes {
       case CIB -> {
         to.proposals.sendWith(facts -> new ProposalsEvent.CibLost(facts.seen()));
         to.join.send(new JoinEvent.CibLost());
-        // Only the request under way can fail; at any other point of the round this is refused.
+        // Fail a pending synchronisation. In any other stage of the round, the join refuses this.
         to.join.sendIfAny(facts -> facts.round().map(JoinEvent.SynchroniseFailed::new));
       }
       case SCHEDULER -> to.planner.send(new PlannerEvent.SchedulerLost());

@@ -27,7 +27,7 @@ import io.systole.protocol.status.NodeReader;
 import io.systole.protocol.status.OrderReader;
 import java.util.Optional;
 
-/** Collects, for the event of one machine, the facts that other machines have. */
+/** Collects from the other machines the facts that an event for one machine needs. */
 record Facts(Machines machines, ControllerState state) {
 
   NodeName self() {
@@ -47,7 +47,7 @@ record Facts(Machines machines, ControllerState state) {
     return state.join().round().map(JoinRound::epoch);
   }
 
-  /** The round that this node leads, if it is in this stage. */
+  /** The round that this node leads, if the round is in the given stage. */
   Optional<Epoch> round(JoinStage stage) {
     return state.join().round().filter(round -> round.stage() == stage).map(JoinRound::epoch);
   }
@@ -74,7 +74,7 @@ record Facts(Machines machines, ControllerState state) {
     return machines.leadership().nodes(state.leadership());
   }
 
-  /** The round of which this node is the DC. There must be one. */
+  /** The round of which this node is the DC. Throws if this node is not the DC. */
   DcRound dcRound() {
     return state.dc().orElseThrow();
   }
@@ -121,14 +121,14 @@ record Facts(Machines machines, ControllerState state) {
         state.join().held().map(HeldCib::replicas));
   }
 
-  /** The end of an operation, for the planner. */
+  /** The planner's event for the end of an operation. */
   PlannerEvent result(String label, Optional<TransitionKey> key, Ending ending) {
     Optional<TransitionKey> known = key.filter(one -> state.ledger().underWay(one).isPresent());
     return new PlannerEvent.ResultSeen(
         label, known, ending, known.flatMap(cib()::awaiting).isPresent());
   }
 
-  /** The end of an operation that the ledger has under way. */
+  /** The planner's event for the end of an operation that is under way in the ledger. */
   PlannerEvent result(TransitionKey key, Ending ending) {
     LedgerEntry.Call call = state.ledger().underWay(key).orElseThrow().call();
     return result(call.resource() + " on " + call.node(), Optional.of(key), ending);

@@ -24,7 +24,7 @@ import io.systole.protocol.transition.TransitionEvent;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** Routes the effects of the machines of this node and of its peers. */
+/** Routes the effects of the machines {@code Participation} and {@code Nodes}. */
 final class NodeRoutes {
 
   private NodeRoutes() {}
@@ -131,7 +131,7 @@ final class NodeRoutes {
     }
   }
 
-  /** The node's entries end first, so that the fencing also ends the claims that they leave. */
+  /** The node's ledger entries end first, so that the fencing also ends the claims they leave. */
   private static void recordFencing(Router to, NodesEffect.Recording change, NodeName node) {
     to.status.sendWith(facts -> new StatusEvent.PeerChanged(change, facts.cib().ids()));
     to.ledger.send(new LedgerEvent.FencingConfirmed(node));

@@ -19,11 +19,11 @@ import io.systole.protocol.status.LossReader;
 import java.util.Optional;
 
 /**
- * After each event, shows the machines the new state of the others. Each step has had all its
- * consequences before the next one reads the state.
+ * After each event, shows each machine the new state of the other machines. All consequences of a
+ * step are processed before the next step reads the state.
  *
- * <p>The order of the steps and their conditions are decisions, and no specification has them.
- * {@code RoutesTest} checks the order.
+ * <p>No specification defines the sequence of the steps or their conditions. {@code RoutesTest}
+ * checks the sequence.
  */
 final class Observations {
 
@@ -39,13 +39,13 @@ final class Observations {
     // 2. Follow the round. This may open an epoch or end the DC's round, so it precedes all steps
     // that act under an epoch.
     ofRound(to);
-    // 3. Send the fencer its devices under that epoch, before a plan can request a fencing.
+    // 3. Send the fencer its devices under the current epoch, before a plan can request a fencing.
     to.status.sendIfAny(facts -> facts.cib().devicesDue());
-    // 4. Open the ledger, admit orders, and end a plan that has had its turn. The scheduler is
-    // asked only with an open ledger and without a running plan.
+    // 4. Open the ledger, admit orders, and end a plan that can't go on. The scheduler is asked
+    // only with an open ledger and without a running plan.
     ofPlan(to);
-    // 5. A DC that is starved by changing attributes asks now. After step 6 it would have to wait
-    // for the next copy of the attributes, and then for the one after that.
+    // 5. A DC that is starved by changing attributes asks the scheduler now. After step 6 the DC
+    // would have to wait for each further copy of the attributes.
     ask(to, /* early= */ true);
     // 6. Copy the attributes into the CIB. Steps 6 and 7 wait until the CIB has all earlier edits,
     // so only one of them writes. The attributes go first, because plans depend on them.
@@ -55,13 +55,13 @@ final class Observations {
     // 8. Propose the edits of the event and of steps 1 to 7. A later edit would wait for the next
     // event, which may never come.
     flush(to);
-    // 9. Any other DC asks only now, so that the edits of steps 6 and 7 hold its question back.
+    // 9. A DC that is not starved asks the scheduler only now, after the edits of steps 6 and 7.
     ask(to, /* early= */ false);
-    // 10. Time the silence of voters. Steps 1 and 2 may have called an election.
+    // 10. Start or stop the timer for missing votes. Steps 1 and 2 may have called an election.
     to.nodes.sendIfAny(facts -> votingChanged(before.election(), facts.state().election()));
   }
 
-  /** These events are the most frequent, and change only the orders and the waiting results. */
+  /** Whether this is one of the frequent events that change only orders and waiting results. */
   private static boolean concernsOrdersOnly(ControllerEvent event) {
     return event instanceof ControllerEvent.Executed
         || event
@@ -76,7 +76,7 @@ final class Observations {
     if (now.nodes().early().target().isEmpty()) {
       return;
     }
-    // If this event has sent the first orders, those that have come meanwhile do not count.
+    // If this event has sent the first orders, the result does not wait for later orders.
     if (before.ledger().writes().unsent().isEmpty()) {
       dispatch(to);
     }
@@ -91,7 +91,7 @@ final class Observations {
         : planner.rests(state.readiness());
   }
 
-  /** The election learns the epoch last, because the leadership may open a new one. */
+  /** Follows the round. The election gets the epoch last, as the leadership may open a new one. */
   private static void ofRound(Router to) {
     to.nodes.sendIfAny(Observations::termEnded);
     to.nodes.sendWith(facts ->
@@ -153,7 +153,7 @@ final class Observations {
                     dcRound.epoch(), dcRound.members(), facts.roundFacts())));
   }
 
-  /** Only an open ledger admits orders, and a plan has had its turn only after that admission. */
+  /** Opens the ledger, lets it admit orders, and only then checks whether the plan can go on. */
   private static void ofPlan(Router to) {
     to.planner.sendIfAny(facts ->
         Optional.of(new PlannerEvent.CibCaughtUp())
@@ -172,7 +172,7 @@ final class Observations {
                     run.started(), facts.state().ledger().writes().underWay())));
   }
 
-  /** Lets the ledger admit the orders that have a place. */
+  /** Lets the ledger admit the waiting orders that fit within the limits. */
   static void dispatch(Router to) {
     to.ledger.sendIfAny(facts ->
         facts

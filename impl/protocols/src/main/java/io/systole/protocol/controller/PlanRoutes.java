@@ -59,7 +59,7 @@ final class PlanRoutes {
         to.ledger.sendWith(facts ->
             new LedgerEvent.SurroundingsRead(
                 facts.cib().claims().surroundings(allowed(facts), nowSeconds)));
-        // The ledger keeps the limits, since it also counts the operations of earlier plans.
+        // The ledger enforces the limits, since it also counts the operations of earlier plans.
         to.transition.send(new TransitionEvent.TransitionStarted(graph.withoutLimits()));
       }
       case PlannerEffect.DropPlan _ -> {
@@ -82,7 +82,7 @@ final class PlanRoutes {
   private static void openLedger(Router to) {
     to.status.sendWith(facts -> new StatusEvent.LedgerWanted(facts.dcRound().members()));
     to.ledger.sendWith(facts -> facts.cib().claims().inheritance(allowed(facts)));
-    // Before the entries end, since a migration may have reached the node after its fencing.
+    // Confirm fencings before entries end: a migration may have reached the node after its fencing.
     to.then(facts ->
         facts.cib().claims().returned(facts.state().nodes().tracker().fencings()).stream()
             .filter(facts.state().ledger()::hasClaimsOn)

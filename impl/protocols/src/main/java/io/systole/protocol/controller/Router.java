@@ -49,8 +49,8 @@ import java.util.function.Function;
 
 /**
  * The queue of one step of the controller. An entry delivers an event to a machine, or routes one
- * of its effects. The entries that it adds go before all others, so each effect has had all its
- * consequences when the next one is routed.
+ * effect. New entries go to the front of the queue, so all consequences of an effect are processed
+ * before the next effect is routed.
  */
 final class Router {
 
@@ -98,7 +98,7 @@ final class Router {
         new Port<>(machines.proposals(), state.proposals(), each(StatusRoutes::ofProposals));
   }
 
-  /** The way to one machine. Nothing else changes that machine's state. */
+  /** The access to one machine. Only the port changes the machine's state. */
   final class Port<S, E, F> {
 
     private final Machine<S, E, F> machine;
@@ -115,12 +115,12 @@ final class Router {
       added.add(() -> deliver(event));
     }
 
-    /** Sends an event with the facts as they are when it has its turn. */
+    /** Sends an event that is built from the facts at the time of its delivery. */
     void sendWith(Function<Facts, E> event) {
       added.add(() -> deliver(event.apply(facts())));
     }
 
-    /** The same for an event that only some states have. */
+    /** Builds an event from the facts at the time of delivery, and sends it if there is one. */
     void sendIfAny(Function<Facts, Optional<? extends E>> event) {
       added.add(() -> event.apply(facts()).ifPresent(this::deliver));
     }
@@ -142,7 +142,7 @@ final class Router {
     }
   }
 
-  /** Adds an entry that reads the facts as they are when it has its turn. */
+  /** Adds a queue entry that reads the facts at the time when the entry runs. */
   void then(Consumer<Facts> entry) {
     added.add(() -> entry.accept(facts()));
   }
@@ -200,7 +200,7 @@ final class Router {
     return effects.build();
   }
 
-  /** Why nothing follows from the event, in case nothing does. */
+  /** The first refusal of a machine in this step. It explains a step without consequences. */
   Optional<Refusal> firstRefusal() {
     return refusal;
   }
@@ -209,7 +209,7 @@ final class Router {
     return all -> all.forEach(effect -> added.add(() -> route.accept(this, effect)));
   }
 
-  /** An action may end at once. The actions that this frees must not overtake earlier ones. */
+  /** Routes effects first in, first out: actions freed by an immediate end must not overtake. */
   private void inTurn(List<TransitionEffect> more) {
     boolean idle = actions.isEmpty();
     actions.addAll(more);

@@ -5,10 +5,10 @@ import io.systole.kernel.NodeName;
 import io.systole.protocol.nodes.Service;
 
 /**
- * A timer of the controller. Equal values name the same timer: to start one again replaces it, and
- * one that was cancelled or replaced does not fire any more.
+ * A timer of the controller. Equal values name the same timer. Starting a timer again replaces it,
+ * and a cancelled or replaced timer does not fire.
  *
- * @param subject what it is about, where there can be several of a kind; else empty
+ * @param subject the node, key or name that distinguishes timers of one kind; otherwise empty
  */
 public record Timer(Kind kind, String subject) implements Comparable<Timer> {
 
@@ -16,41 +16,41 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
   public enum Kind {
     /** How long nodes that start together wait for each other before they elect a DC. */
     DEADTIME,
-    /** The wait for votes, after which this node sends its own again. */
+    /** How long this node waits for votes before it sends its own vote again. */
     VOTES,
-    /** How long to wait for an offer before one announces oneself. */
+    /** How long this node waits for an offer to join before it announces itself. */
     OFFER,
-    /** How long the DC waits for requests. */
+    /** How long the DC waits for join requests. */
     INTEGRATION,
-    /** How long the DC waits for confirmations. */
+    /** How long the DC waits for join confirmations. */
     FINALIZATION,
-    /** How long the DC waits before it begins another round after one that failed. */
+    /** How long the DC waits after a failed round before it begins the next round. */
     JOIN_RETRY,
-    /** How long the fencer may stay silent about a fencing; the subject is the target. */
+    /** How long the DC waits for the result of a fencing; the subject is the target. */
     FENCING,
-    /** How long an operation may take until its executor is asked; the subject is its key. */
+    /** How long the DC waits for a result before it asks the executor; the subject is the key. */
     OPERATION,
-    /** How long an operation runs until the history shows it; the subject is its key. */
+    /** How long an operation runs before it is shown as pending; the subject is its key. */
     PENDING_ENTRY,
     /** How long the DC waits for further events before it asks the scheduler. */
     TRANSITION_DELAY,
-    /** How long the DC holds scheduling back for controllers that are being restarted. */
+    /** How long the DC delays planning for controllers that are being restarted. */
     RETURN_HOLD,
     /** How long a node may be without a controller; the subject is the node. */
     RETURN_LIMIT,
-    /** How long the DC waits after a fencing that failed before it tries again. */
+    /** How long the DC waits after a failed fencing before it tries again. */
     FENCING_RETRY,
-    /** How long a node that leaves waits for its handover, and any other after a failed write. */
+    /** A leaving node's wait for its vote handover; on others, the pause after a failed write. */
     HANDOVER,
-    /** How long a changed CIB that was refused waits before it is proposed again. */
+    /** How long refused edits wait before they are proposed again. */
     PROPOSAL_RETRY,
     /** How long the DC waits before it asks the scheduler again after an error. */
     SCHEDULE_RETRY,
     /** When the DC asks the scheduler even if nothing happened. */
     RECHECK,
-    /** How long a node that leaves waits for its resources to stop. */
+    /** How long a leaving node waits for its resources to stop. */
     SHUTDOWN_ESCALATION,
-    /** How long the DC waits before it has fence devices started again whose start has failed. */
+    /** How long the DC waits before it retries the failed start of a fence device. */
     DEVICE_RETRY,
     /** How long a daemon of this node may be away or silent; the subject is the daemon. */
     DAEMON_LIMIT,
@@ -58,11 +58,11 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     SYNCHRONISATION,
     /** How long an election waits for a member's vote. */
     SILENCE,
-    /** How long votes may still come after that, before the silent member is fenced. */
+    /** How long votes may still arrive after {@code SILENCE}, before the member is fenced. */
     LAST_CALL,
-    /** How long changes of the configuration wait for a disk that their term needs. */
+    /** How long configuration changes wait for a failed disk that the term needs. */
     DISK_GRACE,
-    /** How long the results of a busy node wait for further ones. */
+    /** How long the results of a busy node wait to be batched with further results. */
     GATHERING
   }
 

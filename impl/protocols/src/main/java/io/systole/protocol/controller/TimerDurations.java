@@ -13,7 +13,7 @@ final class TimerDurations {
   /** The longest pause between the first {@code fencing-max-attempts} attempts to fence a node. */
   private static final Duration EARLY_FENCING_RETRY = Duration.ofMinutes(1);
 
-  /** The longest pause before any other attempt. */
+  /** The longest pause before a later fencing attempt, or before the restart of a device. */
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
 
   /** Longer than the restart of a daemon. */
@@ -28,13 +28,13 @@ final class TimerDurations {
   /** The shortest time after which an executor is asked about an operation. */
   static final Duration LEAST_DEADLINE = Duration.ofSeconds(10);
 
-  /** An operation that ends sooner costs no change of the CIB. */
+  /** The wait before an operation is shown as pending. Quicker ones save a CIB change. */
   static final Duration BEFORE_PENDING_ENTRY = Duration.ofMillis(200);
 
   private static final Duration LAST_CALL = Duration.ofSeconds(5);
   private static final Duration DISK_GRACE = Duration.ofSeconds(20);
 
-  /** How many failures in a row double the wait. */
+  /** The most times that consecutive failures double a pause. */
   private static final int MAX_DOUBLINGS = 10;
 
   private TimerDurations() {}
@@ -69,19 +69,17 @@ final class TimerDurations {
     };
   }
 
-  /**
-   * A slow machine has a longer {@code start-timeout}. The default of that gives the least time.
-   */
+  /** The time for a daemon to answer. It grows with a {@code start-timeout} above the default. */
   static Duration forDaemon(Duration startTimeout) {
     return Comparators.max(DAEMON_LIMIT, startTimeout.dividedBy(6));
   }
 
-  /** A question to the executor takes a round, so it has a least distance. */
+  /** An operation's deadline. It has a minimum, because asking the executor costs a round. */
   static Duration forOperation(Duration timeout, Duration clusterDelay) {
     return Comparators.max(timeout.plus(clusterDelay), LEAST_DEADLINE);
   }
 
-  /** A controller that does not answer has no more time than one that is missing. */
+  /** The wait for a silent controller: as for a missing controller, but with a minimum. */
   private static Duration forAnswer(OptionValues options) {
     return Comparators.max(
         options.duration(ClusterOption.CONTROLLER_RETURN_TIMEOUT), LEAST_ANSWER_LIMIT);
@@ -92,9 +90,9 @@ final class TimerDurations {
   }
 
   /**
-   * How long to wait after a fencing that failed.
+   * How long to wait after a failed fencing.
    *
-   * @param failures in a row, from 1
+   * @param failures the number of consecutive failures, at least 1
    */
   static Duration afterFencing(int failures, OptionValues options) {
     boolean many = failures >= options.number(ClusterOption.FENCING_MAX_ATTEMPTS);
@@ -107,7 +105,7 @@ final class TimerDurations {
   /**
    * How long to wait after the start of a fence device has failed.
    *
-   * @param failures in a row, from 1
+   * @param failures the number of consecutive failures, at least 1
    */
   static Duration afterDeviceStart(int failures, OptionValues options) {
     return doubled(of(Timer.Kind.DEVICE_RETRY, options), failures, LONGEST_RETRY);

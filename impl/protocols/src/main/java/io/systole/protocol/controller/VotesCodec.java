@@ -8,10 +8,10 @@ import io.systole.xml.Element;
 import io.systole.xml.RequiredAttributes;
 import java.util.TreeMap;
 
-/** Votes as XML, in messages and on disk. */
+/** Converts votes to and from XML, for messages and for the disk. */
 public final class VotesCodec {
 
-  /** The name of the element. */
+  /** The name of the XML element that holds the votes. */
   public static final String VOTES = "votes";
 
   private VotesCodec() {}

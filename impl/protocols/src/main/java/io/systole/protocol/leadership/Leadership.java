@@ -10,8 +10,8 @@ import io.systole.kernel.View;
 import java.util.Optional;
 
 /**
- * Decides whether this DC's rounds begin a term of the CIB, and when a round has to be repeated for
- * that.
+ * Decides whether a round of this DC begins a term of the CIB, and when a round has to be repeated
+ * to begin a term.
  *
  * <p>Spec: {@code TermsNode}.
  */
@@ -21,18 +21,18 @@ public final class Leadership
   private final NodeName self;
   private final NodeList initial;
 
-  /** The machine of a node that was started with this list. */
+  /** Creates the machine with the list of nodes that was read when the controller started. */
   public Leadership(NodeName self, NodeList initial) {
     this.self = self;
     this.initial = initial;
   }
 
-  /** The nodes that count now. */
+  /** The current list of the cluster's nodes. */
   public NodeList nodes(LeadershipState state) {
     return state.listed().orElse(initial);
   }
 
-  /** The votes that go with this node's request to join. Older versions ignore them. */
+  /** The votes that this node sends with its join request. Older versions ignore the votes. */
   public Optional<VoteReport> report(LeadershipState state) {
     return Optional.of(state.ledger()).filter(votes(state)::takesPart).map(VoteLedger::report);
   }
@@ -58,14 +58,14 @@ public final class Leadership
           draft.refuse(LeadershipRefusal.TIMER_OVER);
         }
       }
-      // A disk may fail after its promise. The round would then wait for its copy for ever.
+      // A disk may fail after its replica's promise. The round would wait forever for that copy.
       case LeadershipEvent.SynchronisationObserved(Epoch round, RoundFacts roundFacts) -> {
         if (lacksDisks(state, roundFacts)) {
           draft.emit(new LeadershipEffect.FailRound(round));
         }
       }
       case LeadershipEvent.RoundObserved round -> review(draft, round);
-      // A new round answers the clients whose changes wait for a disk, and refuses further ones.
+      // A new round answers the clients whose changes wait for a disk, and refuses new changes.
       case LeadershipEvent.DiskGracePassed(Epoch round, RoundFacts roundFacts) -> {
         if (lacksDisks(state, roundFacts)) {
           draft.emit(new LeadershipEffect.RepeatRound(round));
@@ -139,7 +139,7 @@ public final class Leadership
             chosen.round(), chosen.source(), chosen.replicas(), decision));
   }
 
-  /** Repeats a round that has no term, or one before a fencing, when that has changed. */
+  /** Repeats a round with a provisional decision on its term, if the decision now differs. */
   private void review(
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.RoundObserved round) {
     LeadershipState state = draft.state();
@@ -148,7 +148,7 @@ public final class Leadership
     }
     TermDecision decided = state.decided().orElseThrow().decision();
     TermDecision now = decision(state, round.roundFacts());
-    // A member that drops out of each round would cause rounds without end.
+    // Compare the members: one that drops out of each round would cause endless rounds.
     boolean outdated =
         now.leads()
             ? !decided.leads() || !now.basis().equals(decided.basis())
@@ -159,7 +159,7 @@ public final class Leadership
     }
   }
 
-  /** Whether the round was begun with a term that too few disks can store by now. */
+  /** Whether the round has a term, but too few working disks are left for that term. */
   private boolean lacksDisks(LeadershipState state, RoundFacts roundFacts) {
     return state.obstacle().isEmpty()
         && !roundFacts.peers().withoutDisk().isEmpty()
@@ -176,8 +176,8 @@ public final class Leadership
   }
 
   /**
-   * Votes move only in a round of a bare majority, so nodes go one per round while others stay. The
-   * departure of the first node ends this transition, and the next one lets the next node go.
+   * Lets nodes leave one per round while others stay, because votes move only in a round of a bare
+   * majority. Each departure ends the transition, and the next one lets the next node leave.
    */
   private void letGo(
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.ShutdownPlanned planned) {

@@ -9,7 +9,7 @@ import io.systole.kernel.ViewId;
 /** The outputs of {@link Leadership}. */
 public sealed interface LeadershipEffect {
 
-  /** Make the CIB of {@code source} everybody's, and time that. */
+  /** Copy the CIB of {@code source} to all replicas, and start the timer for the copy. */
   record Synchronise(Epoch round, NodeName source, ViewId replicas, TermDecision decision)
       implements LeadershipEffect {}
 
@@ -18,18 +18,18 @@ public sealed interface LeadershipEffect {
   /** Replace a complete round by a new one. */
   record RepeatRound(Epoch round) implements LeadershipEffect {}
 
-  /** The round in which this node takes part has counted the votes of other nodes. */
+  /** Ask for a new round: the current round has counted votes for an outdated list of nodes. */
   record RefuseRound() implements LeadershipEffect {}
 
-  /** An election shows who is silent, and leads to a new round. */
+  /** Call an election, which finds silent members and leads to a new round. */
   record CallElection() implements LeadershipEffect {}
 
   record ProposeConfiguration(ImmutableList<CibEdit> edits) implements LeadershipEffect {}
 
-  /** Record that the node is expected to go. */
+  /** Record that the node is expected to leave. */
   record LetGo(NodeName node) implements LeadershipEffect {}
 
-  /** The time until this node's watchdog resets it may be another. */
+  /** Announce the reset time of this node's watchdog, which may have changed. */
   record AnnounceWatchdog() implements LeadershipEffect {}
 
   record StoreVotes(Votes votes) implements LeadershipEffect {}

@@ -17,7 +17,7 @@ public sealed interface LeadershipEvent {
   record ViewChanged(Optional<View> before, View view) implements LeadershipEvent {}
 
   /**
-   * The engine's list of nodes was read anew.
+   * The engine's list of nodes was read again.
    *
    * @param present the nodes of the view
    */
@@ -45,9 +45,9 @@ public sealed interface LeadershipEvent {
   record SynchroniseFailed(Optional<ViewId> replicas) implements LeadershipEvent {}
 
   /**
-   * The replicas have had their time.
+   * The time limit for the synchronisation of the replicas has passed.
    *
-   * @param synchronising whether the round still waits for them
+   * @param synchronising whether the round still waits for the replicas
    */
   record SynchronisationOverdue(boolean synchronising) implements LeadershipEvent {}
 
@@ -62,10 +62,10 @@ public sealed interface LeadershipEvent {
   record RoundObserved(Epoch round, ImmutableSortedSet<NodeName> members, RoundFacts roundFacts)
       implements LeadershipEvent {}
 
-  /** The changes of a complete round have waited long enough for a disk. */
+  /** In a complete round, configuration changes have waited long enough for a failed disk. */
   record DiskGracePassed(Epoch round, RoundFacts roundFacts) implements LeadershipEvent {}
 
-  /** The DC has edits of the configuration. */
+  /** The DC wants to edit the configuration. */
   record ConfigurationWanted(ImmutableList<CibEdit> edits, RoundFacts roundFacts)
       implements LeadershipEvent {}
 
@@ -73,7 +73,7 @@ public sealed interface LeadershipEvent {
    * A plan lets a node leave.
    *
    * @param staying the members that have not announced their shutdown
-   * @param letGo the members that may go already
+   * @param letGo the members that are already allowed to leave
    */
   record ShutdownPlanned(
       NodeName node, ImmutableSortedSet<NodeName> staying, ImmutableSortedSet<NodeName> letGo)
@@ -81,7 +81,7 @@ public sealed interface LeadershipEvent {
 
   // Votes.
 
-  /** A member has requested to join, or has moved votes. An older version reports none. */
+  /** A member has requested to join, or has moved votes. Older versions send no report. */
   record ReportReceived(NodeName sender, Optional<VoteReport> report) implements LeadershipEvent {}
 
   /** In a quorate view, this node and the other members have the CIB of a round. */
@@ -92,7 +92,7 @@ public sealed interface LeadershipEvent {
   record OfferObserved(Optional<Epoch> offer) implements LeadershipEvent {}
 
   /**
-   * The DC lets this node go.
+   * The DC lets this node leave.
    *
    * @param leaving the nodes that have announced their shutdown
    */
@@ -101,7 +101,7 @@ public sealed interface LeadershipEvent {
 
   record VotesStored(Votes votes) implements LeadershipEvent {}
 
-  /** The write may have reached the disk or not. */
+  /** Storing the votes has failed. The write may or may not have reached the disk. */
   record VotesNotStored() implements LeadershipEvent {}
 
   record HandoverOverdue() implements LeadershipEvent {}

@@ -4,9 +4,9 @@ import io.systole.kernel.Refusal;
 
 /** Why {@link Leadership} did not act on an event. */
 public enum LeadershipRefusal implements Refusal {
-  /** The list has the nodes that count already. */
+  /** The list of nodes has not changed. */
   SAME_NODES,
-  /** The node is a member, or no node of the cluster. */
+  /** The node is a member, or does not belong to the cluster. */
   NOT_ABSENT,
   /** The replicas have answered meanwhile. */
   TIMER_OVER,

@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whether a round of this DC may begin a term of the CIB, so that changes of the configuration are
- * acknowledged.
+ * Decides whether a round of this DC may begin a term of the CIB, so that changes of the
+ * configuration are acknowledged.
  *
- * <p>A majority of the cluster's nodes may: any two have a node in common, which has what was
- * acknowledged. Fewer nodes need another basis ({@link Part}).
+ * <p>A majority of the cluster's nodes may begin a term: any two majorities share a node, which has
+ * all acknowledged changes. Fewer nodes need another basis ({@link Part}).
  *
- * <p>Where the engine may call a minority quorate, the DC counts votes instead of nodes. A node
- * that leaves in order hands its vote to the rest ({@link VoteHandover}).
+ * <p>Where the engine may give quorum to a minority, the DC counts votes instead of nodes. A node
+ * that shuts down cleanly hands its vote to the remaining nodes ({@link VoteHandover}).
  *
- * <p>Being quorate is enough for all else, above all for fencing, which is what decides.
+ * <p>Quorum is enough for everything else, above all for fencing, which decides between partitions.
  *
  * <p>Spec: {@code Survivors!Basis}, {@code HandoverNode!Keepers}.
  */
@@ -71,13 +71,13 @@ final class LeadershipRules {
         .map(TermDecision::of);
   }
 
-  /** An older version reports no votes. */
+  /** Whether all present nodes report votes (older versions don't), or a vote has moved. */
   private boolean countsVotes() {
     return state.ledger().hasReportsOf(roundFacts.present())
         || state.ledger().known().anyAway(rules.all());
   }
 
-  /** The replica of a node without a controller still counts, unless that node is down. */
+  /** Decides by counting nodes. A replica without a controller counts unless its node is down. */
   private Optional<TermDecision> byNodes() {
     Optional<TermDecision> majority = byReplicas();
     if (roundFacts.present().isEmpty()
@@ -106,9 +106,8 @@ final class LeadershipRules {
   }
 
   /**
-   * Whether so many nodes have stopped their daemons, and not their engine, that too few replicas
-   * are left for a term. A round that asked for one would never end, and the last node could not
-   * stop.
+   * Whether too few replicas are left for a term, because nodes have stopped their daemons but not
+   * their engine. A round that asked for a term would never end, and the last node could not stop.
    */
   private boolean isDeserted() {
     int left = withReplica().size();
@@ -125,7 +124,7 @@ final class LeadershipRules {
   }
 
   /**
-   * The replica may run without its controller, so only a round that fails shows that it is gone.
+   * Whether the replica is gone. It may outlive its controller, so only a failed round shows it.
    */
   private boolean hasGivenUp(NodeName node) {
     RoundFacts.Peers peers = roundFacts.peers();

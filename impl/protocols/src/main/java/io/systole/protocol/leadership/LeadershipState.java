@@ -13,10 +13,10 @@ import java.util.Set;
  * The state by which a controller decides whether its rounds may begin a term of the CIB ({@link
  * LeadershipRules}).
  *
- * @param part for rounds without a majority
+ * @param part the facts that are remembered for rounds without a majority
  * @param decided the last round that this node has led as far as the synchronisation of the CIB
  * @param quorateOnce whether this controller has ever been in a quorate view
- * @param ledger the votes
+ * @param ledger the state of the votes
  * @param listed the nodes of the cluster, if they have changed since this controller was started
  * @param failedIn the view of the replicas in which a synchronisation of this DC has last failed
  */
@@ -30,7 +30,6 @@ public record LeadershipState(
     Optional<ViewId> failedIn)
     implements LeadershipStateBuilder.With {
 
-  /** Nothing is remembered. */
   public static final LeadershipState NONE =
       new LeadershipState(
           PartMemory.NONE,
@@ -57,14 +56,14 @@ public record LeadershipState(
     return decided.flatMap(last -> last.decision().obstacle());
   }
 
-  /** Whether a fencing, a confirmation or an option can give this round another decision. */
+  /** Whether a fencing, a confirmation or an option can change the decision on this round. */
   public boolean isProvisional(Epoch round) {
     return decided
         .filter(last -> last.round().equals(round) && last.decision().isProvisional())
         .isPresent();
   }
 
-  /** The keepers for the acknowledgement of this DC's last round, if votes have decided it. */
+  /** The replicas that count in the last round's term, if votes have decided that term. */
   public Optional<Keepers> keepers(Set<NodeName> members) {
     return decided
         .filter(_ -> ledger.hasReportsOf(members))

@@ -11,16 +11,16 @@ import io.systole.protocol.cib.Obstacle.Awaits;
 import java.util.Set;
 
 /**
- * Explains why a DC may begin no term, and what an administrator can do.
+ * Explains why a DC may not begin a term, and what an administrator can do.
  *
- * @param holder of this node's vote
+ * @param holder the node that holds this node's vote
  * @param all the nodes of the cluster
  */
 record Obstacles(NodeName self, NodeName holder, RoundFacts roundFacts, Set<NodeName> all) {
 
   private static final String REFUSED = "the configuration can't be changed ";
 
-  /** The obstacle of a part that has no basis for a term. */
+  /** The obstacle of a partition that has no basis for a term. */
   Obstacle of(PartFacts facts) {
     Part part = facts.part();
     if (part.awaitsFencing()) {
@@ -36,7 +36,7 @@ record Obstacles(NodeName self, NodeName holder, RoundFacts roundFacts, Set<Node
         running ? Awaits.CONSENT : Awaits.NOTHING);
   }
 
-  /** The obstacle of a round whose term would need a disk of {@code nodes}. */
+  /** The obstacle of a round whose term needs the failed disk of one of {@code nodes}. */
   static Obstacle ofDisks(Set<NodeName> nodes) {
     return new Obstacle(
         REFUSED

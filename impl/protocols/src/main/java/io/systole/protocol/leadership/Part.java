@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The members of a round that have no majority, and the basis on which they may begin a term.
+ * A partition: the members of a round without a majority, and their basis for beginning a term.
  *
  * <p>Spec: {@code SurvivorsNode}. See docs/adr/0055.
  *
@@ -21,25 +21,25 @@ import java.util.function.Predicate;
 public record Part(
     ImmutableSortedSet<NodeName> nodes, ImmutableSet<Fact> facts, Optional<Survivors> last) {
 
-  /** The DC's knowledge of the part and of the absent nodes. */
+  /** The DC's knowledge of the partition and of the absent nodes. */
   public enum Fact {
-    /** The part has quorum, or ignores its loss. */
+    /** The partition has quorum, or ignores the loss of quorum. */
     RUNS_RESOURCES,
-    /** It holds half of the votes, and each member holds its own. */
+    /** The partition holds at least half of the votes, including those of its own members. */
     HALF_OF_THE_VOTES,
-    /** Its configuration lets it run although it cannot prove that it has all changes. */
+    /** The partition is configured to run, although it cannot prove that it has all changes. */
     MINORITY,
-    /** An administrator has given it quorum by lowering the expected votes. */
+    /** An administrator has given the partition quorum by lowering the expected votes. */
     LOWERED_QUORUM,
-    /** Its members were in the DC's last term of a majority, and in each view since. */
+    /** All members were in the DC's last term of a majority, and in each view since. */
     IN_STEP,
-    /** Each absent node is fenced, confirmed off, or has left in order. */
+    /** Each absent node is fenced, is confirmed off, or has shut down cleanly. */
     ALL_DOWN,
     /** An absent node was fenced since it was last a member. */
     FENCED,
     /** An administrator has confirmed that an absent node is off. */
     CONFIRMED,
-    /** Fencing is disabled, or changes do not wait for it. */
+    /** Fencing is disabled, or changes do not wait for fencing. */
     NEEDS_NO_FENCING
   }
 
@@ -49,7 +49,7 @@ public record Part(
         nodes, Arrays.stream(Fact.values()).filter(holds).collect(toImmutableSet()), last);
   }
 
-  /** Empty if the part may begin no term. */
+  /** The basis on which the partition may begin a term; empty if there is none. */
   public Optional<Basis> basis() {
     if (has(Fact.CONFIRMED) && has(Fact.ALL_DOWN)) {
       return Optional.of(Basis.TAKEOVER);
@@ -66,7 +66,7 @@ public record Part(
     return has(Fact.NEEDS_NO_FENCING) ? Optional.of(Basis.UNFENCED) : Optional.empty();
   }
 
-  /** Whether a term begins when the absent nodes that may still run are fenced. */
+  /** Whether a term would begin once the absent nodes that may still run are fenced. */
   boolean awaitsFencing() {
     Part afterwards =
         of(nodes, last, fact -> has(fact) || fact == Fact.ALL_DOWN || fact == Fact.FENCED);
@@ -77,13 +77,13 @@ public record Part(
     return facts.contains(fact);
   }
 
-  /** Every later term of a majority would have reached one of these survivors. */
+  /** Whether the last term's survivors are all here. Any later majority includes one of them. */
   private boolean continues(Basis basis) {
     return last.filter(term -> term.basis() == basis && nodes.containsAll(term.nodes()))
         .isPresent();
   }
 
-  /** Only the other half could take changes, and it has to fence one of these nodes first. */
+  /** Whether this half has won by fencing. The other half can't take changes without fencing. */
   private boolean isFencingHalf() {
     return has(Fact.HALF_OF_THE_VOTES)
         && has(Fact.IN_STEP)

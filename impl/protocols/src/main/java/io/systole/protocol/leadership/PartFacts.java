@@ -55,8 +55,9 @@ final class PartFacts {
   }
 
   /**
-   * In a plain cluster, the engines of stopped nodes can keep a minority quorate. Nobody has chosen
-   * that, and those nodes may start again without it.
+   * Whether this is a minority that is configured to run. In a plain cluster, the engines of
+   * stopped nodes can keep a minority quorate by accident, and those nodes may start again without
+   * it.
    */
   private boolean isMinority() {
     return rules.holdTheirOwn(votes, roundFacts.present())

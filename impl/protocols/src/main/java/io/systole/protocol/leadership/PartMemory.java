@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A controller's memory of its part of the cluster, from which {@link PartFacts} are read.
+ * A controller's memory of its partition, from which {@link PartFacts} are read.
  *
  * <p>Spec: the variable {@code node} of {@code Survivors}.
  *
- * @param companions the members of its last term of a majority that were in each view since
+ * @param companions the members of the last term of a majority that were in each view since
  * @param confirmedOff nodes that an administrator has confirmed off since a node last arrived
  * @param last the survivors of the term of this node's replica
  */
@@ -24,7 +24,7 @@ public record PartMemory(
   public static final PartMemory NONE =
       new PartMemory(ImmutableSortedSet.of(), ImmutableSortedSet.of(), Optional.empty());
 
-  /** A majority has stored a term with these members. */
+  /** The memory after a majority has stored a term with these members. */
   public PartMemory inStepWith(ImmutableSortedSet<NodeName> members) {
     return new PartMemory(members, confirmedOff, last);
   }
@@ -32,7 +32,7 @@ public record PartMemory(
   /**
    * The memory in a new view.
    *
-   * @param arrival whether a node has come, which may have met a confirmed node again
+   * @param arrival whether a node has arrived. It may have met a node that was confirmed off
    */
   public PartMemory seeing(Set<NodeName> reachable, boolean arrival) {
     return new PartMemory(

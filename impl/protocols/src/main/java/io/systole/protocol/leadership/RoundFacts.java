@@ -12,7 +12,7 @@ import java.util.Optional;
  * The facts of other machines that decide whether a round begins a term.
  *
  * @param present the members that have requested to join
- * @param synchronised whether this node's replica takes changes
+ * @param synchronised whether this node's replica accepts changes
  * @param replicas the view of the replicas, if this node's replica has reported it
  */
 public record RoundFacts(
@@ -26,8 +26,8 @@ public record RoundFacts(
   /**
    * The states of the nodes.
    *
-   * @param givenUp those whose controller did not come back in time
-   * @param withoutDisk those of the view whose replica can't store the CIB
+   * @param givenUp the nodes whose controller did not come back in time
+   * @param withoutDisk the nodes of the view whose replica can't store the CIB
    */
   public record Peers(
       ImmutableSortedSet<NodeName> expectedUp,
@@ -39,8 +39,8 @@ public record RoundFacts(
   /**
    * The administrator's choices.
    *
-   * @param freezes whether resources go on without quorum, and no other starts
-   * @param needsNoFencing whether fencing is disabled, or changes do not wait for it
+   * @param freezes whether running resources go on without quorum, while no other resource starts
+   * @param needsNoFencing whether fencing is disabled, or changes do not wait for fencing
    */
   public record Choices(boolean ignoresQuorum, boolean freezes, boolean needsNoFencing) {
 

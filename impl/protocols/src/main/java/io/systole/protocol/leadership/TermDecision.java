@@ -8,12 +8,12 @@ import java.util.Optional;
 /**
  * Whether a round begins a term of the CIB, and which replicas count in that term.
  *
- * @param keepers the replicas that count in the term; if empty, any quorum of the view does
- * @param obstacle present if the round begins no term
+ * @param keepers the replicas that count in the term; if empty, any quorum of the view counts
+ * @param obstacle the reason why the round begins no term; empty if a term begins
  */
 public record TermDecision(Optional<Keepers> keepers, Optional<Obstacle> obstacle) {
 
-  /** A term of any quorum of the view. */
+  /** A term in which any quorum of the view can store a change. */
   public static final TermDecision OF_QUORUM = new TermDecision(Optional.empty(), Optional.empty());
 
   static TermDecision of(Keepers keepers) {
@@ -29,12 +29,12 @@ public record TermDecision(Optional<Keepers> keepers, Optional<Obstacle> obstacl
     return obstacle.isEmpty();
   }
 
-  /** Present for a term without a majority. */
+  /** The basis of a term without a majority; empty for any other decision. */
   public Optional<Basis> basis() {
     return keepers.flatMap(Keepers::basis);
   }
 
-  /** Whether both decisions refuse a term, but let different kinds of changes wait for one. */
+  /** Whether both decisions refuse a term, but differ in which changes may wait for a term. */
   boolean holdsOtherChangesThan(TermDecision other) {
     return obstacle.isPresent()
         && other.obstacle.filter(known -> known.awaits() != obstacle.get().awaits()).isPresent();

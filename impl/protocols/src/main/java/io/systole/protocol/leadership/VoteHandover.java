@@ -9,8 +9,8 @@ import io.systole.protocol.cib.Keepers;
 import java.util.Optional;
 
 /**
- * Moves votes: a node that leaves in order hands its votes to one that stays, and receives its own
- * back when it has the newest CIB again. A move is stored before it is reported.
+ * Moves votes: a node that shuts down cleanly hands its votes to a node that stays, and gets its
+ * own vote back once it has the newest CIB again. A move is stored before it is reported.
  *
  * <p>Spec: {@code Handover}. See docs/adr/0039.
  */
@@ -32,7 +32,7 @@ final class VoteHandover {
     return nodes.handsOver() || ledger.known().anyAway(rules.all());
   }
 
-  /** Gives this node's own vote an entry, which shows the others that it counts votes. */
+  /** Adds an entry for this node's vote, which shows the peers that this node counts votes. */
   void enter(Draft<LeadershipState, LeadershipEffect> draft) {
     VoteLedger ledger = draft.state().ledger();
     if (takesPart(ledger) || !ledger.known().equals(Votes.NONE)) {
@@ -70,7 +70,7 @@ final class VoteHandover {
       draft.set(state.with(state.part().inStepWith(round.members())));
     }
     boolean allTookPart = term && round.members().containsAll(rules.all());
-    // Both of two nodes store each change, also under a DC that counts no votes.
+    // In a two-node cluster both nodes store each change, also under a DC that counts no votes.
     Optional<ImmutableSortedSet<NodeName>> unanimous =
         keepers
             .filter(Keepers::isUnanimous)
@@ -90,7 +90,7 @@ final class VoteHandover {
             : ledger);
   }
 
-  /** Hands this node's votes over first, if the rest needs them. Spec: {@code Handover!Leaves}. */
+  /** Leaves, after a handover if other nodes need the votes. Spec: {@code Handover!Leaves}. */
   void leave(Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.LeaveOrdered ordered) {
     VoteLedger ledger = draft.state().ledger();
     if (ledger.leaving()) {
@@ -112,8 +112,8 @@ final class VoteHandover {
   }
 
   /**
-   * When more than two nodes all stop, each keeps its vote, so that any majority of them can start
-   * again. One of two nodes gains nothing by that.
+   * The nodes that may receive the votes. When a cluster of more than two nodes stops, each keeps
+   * its vote, so that any majority can start again. In a two-node cluster that would gain nothing.
    */
   private ImmutableSortedSet<NodeName> rest(
       VoteLedger ledger, VoteLedger.Term term, LeadershipEvent.LeaveOrdered ordered) {
@@ -135,7 +135,7 @@ final class VoteHandover {
         .filter(_ -> ledger.storage().kept().isPresent());
   }
 
-  /** Returns votes to their owners, and stores news. Spec: {@code Handover!Returns}. */
+  /** Returns votes to their owners, and stores changes. Spec: {@code Handover!Returns}. */
   void settle(Draft<LeadershipState, LeadershipEffect> draft, Optional<Epoch> offer) {
     VoteLedger before = draft.state().ledger();
     VoteLedger ledger =
@@ -167,7 +167,7 @@ final class VoteHandover {
     }
   }
 
-  /** The votes that were to move stay withheld. */
+  /** Handles a failed write. The votes that were to move are still not counted. */
   static void notStored(Draft<LeadershipState, LeadershipEffect> draft) {
     draft.emit(
         draft.state().ledger().leaving()

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * @param storage the state of the stored votes
  * @param reports the last report of each member whose version counts votes
  * @param term the last round in which votes may move
- * @param leaving whether this node goes as soon as its moves are stored and delivered
+ * @param leaving whether this node leaves as soon as its moves are stored and delivered
  */
 @RecordBuilder
 public record VoteLedger(
@@ -31,11 +31,11 @@ public record VoteLedger(
     implements VoteLedgerBuilder.With {
 
   /**
-   * Stable storage.
+   * The state of the votes on stable storage.
    *
-   * @param kept empty if the stored votes could not be read. This node may then have given away any
-   *     vote, so it counts none until it has met all nodes.
-   * @param busy whether a write is under way, or one has failed a moment ago
+   * @param kept the stored votes; empty if they could not be read. This node may then have given
+   *     away any vote, so it counts no vote until it has met all nodes.
+   * @param busy whether a write is under way, or has just failed
    */
   public record Storage(Optional<Votes> kept, boolean busy) {}
 
@@ -62,7 +62,7 @@ public record VoteLedger(
     return moves.map(known::merged).orElse(known);
   }
 
-  /** Whether the versions of all these nodes count votes. */
+  /** Whether all these nodes run a version that counts votes. */
   boolean hasReportsOf(Set<NodeName> nodes) {
     return reports.keySet().containsAll(nodes);
   }

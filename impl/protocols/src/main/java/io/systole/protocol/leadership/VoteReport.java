@@ -1,9 +1,9 @@
 package io.systole.protocol.leadership;
 
 /**
- * The votes as one controller reports them. It reports no move of its own that is not stored.
+ * The votes as one controller reports them. Its own moves are included only once they are stored.
  *
  * @param withheld whether the votes that the sender holds must not be counted
- * @param leaving whether the sender is about to go, and takes no votes
+ * @param leaving whether the sender is about to leave, and accepts no votes
  */
 public record VoteReport(Votes votes, boolean withheld, boolean leaving) {}

@@ -18,7 +18,7 @@ import java.util.Set;
 public record VoteRules(ImmutableSortedSet<NodeName> all) {
 
   /**
-   * The keepers of a term that {@code present} may begin; empty if they may begin none.
+   * The replicas that count in a term of {@code present}; empty if no term may begin.
    *
    * @param withheld nodes whose votes may be moving, and do not count
    */
@@ -35,8 +35,8 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * The votes after {@code self} has left. It keeps them if the rest does not need them, so that a
-   * later majority can do without the rest.
+   * The votes after {@code self} has left. The node keeps its votes if the remaining nodes do not
+   * need them, so that a later majority can form without the remaining nodes.
    *
    * @param rest the nodes that stay, each with every acknowledged change
    */
@@ -52,7 +52,7 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * The votes after {@code self} has returned those of {@code owners}.
+   * The votes after {@code self} has given {@code owners} their own votes back.
    *
    * @param owners other nodes, each with every acknowledged change
    */
@@ -66,8 +66,8 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * Whether a fencing can decide between {@code nodes} and the others. Each needs its own vote:
-   * with it the others may have taken changes alone.
+   * Whether {@code nodes} hold at least half of the votes, so that a fencing can decide. Their own
+   * votes must be included: with such a vote, the other nodes may have accepted changes alone.
    */
   public boolean isHalf(Votes votes, Set<NodeName> nodes) {
     return holdTheirOwn(votes, nodes) && 2 * votes.heldBy(nodes, all).size() >= all.size();
@@ -77,7 +77,7 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
     return nodes.stream().allMatch(node -> nodes.contains(votes.holder(node, all)));
   }
 
-  /** Counts nodes, wherever their votes are. */
+  /** Whether these nodes are a majority of the cluster's nodes, regardless of votes. */
   boolean isMajority(Set<NodeName> nodes) {
     return Sets.intersection(all, nodes).size() >= majority();
   }

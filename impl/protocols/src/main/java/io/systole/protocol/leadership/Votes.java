@@ -10,11 +10,11 @@ import java.util.TreeMap;
 
 /**
  * Which node holds the vote of each node, as far as one node knows. These votes decide on terms of
- * the CIB, not on the engine's quorum. Only its holder moves a vote, and the holder stores the move
- * before it reports it. So the entry with the most moves is the true one.
+ * the CIB, not on the engine's quorum. Only the holder moves a vote, and stores the move before
+ * reporting it. So the entry with the most moves is the current one.
  *
- * @param entries by owner. A node without an entry holds its own vote, and has not shown yet that
- *     its version counts votes.
+ * @param entries the votes by owner. A node without an entry holds its own vote, and has not shown
+ *     yet that its version counts votes.
  */
 public record Votes(ImmutableSortedMap<NodeName, Entry> entries) {
 
@@ -27,7 +27,7 @@ public record Votes(ImmutableSortedMap<NodeName, Entry> entries) {
   /**
    * One vote.
    *
-   * @param moves how often it has changed its holder
+   * @param moves how often the vote has changed its holder
    */
   public record Entry(long moves, NodeName holder) {}
 
@@ -35,7 +35,7 @@ public record Votes(ImmutableSortedMap<NodeName, Entry> entries) {
     return entries.getOrDefault(owner, new Entry(0, owner));
   }
 
-  /** The holder of a vote. It is the owner again if the holder was removed from the cluster. */
+  /** The holder of a vote. If the holder was removed from the cluster, the owner holds the vote. */
   public NodeName holder(NodeName owner, Set<NodeName> all) {
     NodeName holder = of(owner).holder();
     return all.contains(holder) ? holder : owner;
@@ -60,7 +60,7 @@ public record Votes(ImmutableSortedMap<NodeName, Entry> entries) {
     return new Votes(ImmutableSortedMap.copyOfSorted(merged));
   }
 
-  /** These votes after one of them has moved. */
+  /** The votes after the vote of {@code owner} has moved to the node {@code to}. */
   Votes moved(NodeName owner, NodeName to) {
     return merged(new Votes(ImmutableSortedMap.of(owner, new Entry(of(owner).moves() + 1, to))));
   }

@@ -8,14 +8,14 @@ import io.systole.kernel.SortedCollections;
 import java.util.Set;
 
 /**
- * Decides which nodes the DC leaves out of a round. A join makes a running fencing worthless, but
- * the device still resets the node, which then needs another fencing. After one such fencing, the
- * node waits for the end of each later one. Any other node joins at once, since that is the
- * quickest recovery beside a broken device.
+ * Decides which nodes the DC leaves out of a round. If a node joins during its fencing, the fencing
+ * does not count, but the device still resets the node, which then needs another fencing. Once that
+ * has happened, the node joins only after the end of each later fencing. Any other node joins at
+ * once, since that is the quickest recovery when a device is broken.
  *
- * <p>Spec: {@code NodesNode}, and for faults without a bound {@code Admission}.
+ * <p>Spec: {@code NodesNode}, and {@code Admission} for an unbounded number of faults.
  *
- * @param awaited by target, the numbers of the epochs of this controller's unanswered requests
+ * @param awaited by target, the epoch numbers of this controller's unanswered fencing requests
  *     since the target was last a member
  * @param overtaken the nodes that have joined during a fencing that then succeeded
  * @param barred the nodes that are left out of this DC's round
@@ -42,7 +42,7 @@ public record Admission(
     return awaiting(target, SortedCollections.without(requests(target), epoch));
   }
 
-  /** The answers about these nodes will not come, or will not count. */
+  /** Forgets the requests to fence these nodes: the answers will not come, or will not count. */
   Admission abandoned(Iterable<NodeName> targets) {
     Admission rest = this;
     for (NodeName target : targets) {

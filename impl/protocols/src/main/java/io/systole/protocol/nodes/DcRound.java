@@ -13,8 +13,8 @@ import java.util.Optional;
  *
  * @param quorate whether the DC acts for the whole cluster
  * @param members the nodes that take orders
- * @param fenced the nodes that were fenced in this round, so that their history is gone on purpose
- * @param fencing the fencings of plans that have not ended, by target
+ * @param fenced the nodes that were fenced in this round, and whose history was therefore erased
+ * @param fencing the planned fencings that have not ended, by target
  * @param held whether planning waits for controllers that are being restarted
  */
 @RecordBuilder
@@ -36,7 +36,7 @@ public record DcRound(
     return SortedCollections.only(members, node -> !isFencing(node));
   }
 
-  /** The fencing or the unfencing of a node that is under way. */
+  /** The node's running fencing, or its running unfencing if {@code fences} is false. */
   Optional<FencingTask> task(NodeName node, boolean fences) {
     return Optional.ofNullable(fencing.get(node)).filter(task -> task.fences() == fences);
   }

@@ -6,13 +6,13 @@ import java.util.Optional;
 
 /**
  * The fencing of a lost node, requested when the DC opens the epoch. The device then works while
- * the members join and the scheduler plans. Its result is kept until a plan has stored its duties
- * and sent its first orders. So that plan is one that would have requested the fencing, with the
- * same order and notifications.
+ * the members join and the scheduler plans. The result is held back until a plan has stored its
+ * duties and sent its first orders. So that plan still contains the fencing, with the usual
+ * orderings and notifications.
  *
  * @param epoch the number of the last epoch for which an early fencing was considered
- * @param target until those orders are sent
- * @param result if it has come before them
+ * @param target the node to fence; empty once the plan's first orders are sent
+ * @param result the result, if it has arrived before the plan's first orders were sent
  */
 public record EarlyFencing(
     long epoch, Optional<NodeName> target, Optional<NodesEvent.FenceEnded> result) {

@@ -7,6 +7,6 @@ import io.systole.kernel.NodeName;
  * The expected states of nodes, as the CIB has them.
  *
  * @param up the nodes that should be members
- * @param down the nodes that have left in order, or were fenced
+ * @param down the nodes that have shut down cleanly, or were fenced
  */
 public record Expectations(ImmutableSortedSet<NodeName> up, ImmutableSortedSet<NodeName> down) {}

@@ -9,8 +9,8 @@ import java.time.Duration;
 /**
  * The cluster options about fencing.
  *
- * @param action of a fencing that no plan contains: {@code reboot} or {@code off}
- * @param holdLimit {@code fencing-hold-limit}; 0 for none
+ * @param action the action of an unplanned fencing: {@code reboot} or {@code off}
+ * @param holdLimit the value of {@code fencing-hold-limit}; 0 for no limit
  */
 public record FencingPolicy(
     boolean enabled,

@@ -8,7 +8,7 @@ import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Requests the fencings of a DC: those of plans, early ones, and those with corrected devices. */
+/** Requests a DC's fencings: planned ones, early ones, and retries after a device was corrected. */
 final class FencingRequests {
 
   private final FencingResults results;
@@ -64,7 +64,7 @@ final class FencingRequests {
       FencingTask task,
       Situation situation) {
     NodesState state = draft.state();
-    // A barred node has a request that counts.
+    // For a barred node, a valid fencing request is already pending.
     if (!situation.fencer() || state.bars(target)) {
       return;
     }
@@ -83,7 +83,7 @@ final class FencingRequests {
             task.delay()));
   }
 
-  /** Considers a new round once. The replica may report the end of its term after the election. */
+  /** Considers an early fencing, once per round. The term may end only after the election. */
   void termEnded(Draft<NodesState, NodesEffect> draft, NodesEvent.TermEnded ended) {
     Epoch round = ended.round();
     if (draft.state().early().isOf(round)) {
@@ -104,7 +104,7 @@ final class FencingRequests {
     });
   }
 
-  /** The replica was in the last round's term, and nobody has come since: its CIB is the newest. */
+  /** Whether this CIB is the newest: it was in the last round's term, and no node has arrived. */
   private static boolean isCertain(NodeTracker tracker, NodesEvent.TermEnded ended, NodeName lost) {
     long last = ended.round().number() - 1;
     Predicate<NodeName> wasMember = node -> tracker.lastMember().getOrDefault(node, -1L) == last;
@@ -120,7 +120,7 @@ final class FencingRequests {
             .isPresent();
   }
 
-  /** The fencer knows of another fencing of the node, so the plan decides. */
+  /** The fencer knows of another fencing of the node, so the decision is left to the plan. */
   void declined(Draft<NodesState, NodesEffect> draft, NodesEvent.EarlyFencingDeclined declined) {
     NodeName target = declined.target();
     draft.set(draft.state().withAdmission(old -> old.answered(target, declined.epoch().number())));
@@ -130,7 +130,7 @@ final class FencingRequests {
     }
   }
 
-  /** The scheduler plans no fencing without any device, so then the DC requests it. */
+  /** Retries fencings with corrected devices, directly if the scheduler knows no device yet. */
   static void corrected(
       Draft<NodesState, NodesEffect> draft, NodesEvent.DevicesCorrected corrected) {
     Situation situation = corrected.situation();

@@ -7,7 +7,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 
-/** Takes the result of a fencing, unless its target may have been a member since the request. */
+/** Accepts the result of a fencing, unless its target may have been a member since the request. */
 final class FencingResults {
 
   private final NodeName self;
@@ -16,7 +16,7 @@ final class FencingResults {
     this.self = self;
   }
 
-  /** Keeps the result of an early fencing until a plan has started, and handles any other. */
+  /** Handles a fencing's result. An early fencing's result is kept until a plan has started. */
   void ended(Draft<NodesState, NodesEffect> draft, NodesEvent.FenceEnded ended) {
     EarlyFencing early = draft.state().early();
     if (early.isAgainst(ended.target()) && early.isOf(ended.epoch())) {
@@ -27,7 +27,7 @@ final class FencingResults {
     }
   }
 
-  /** From now on the early fencing is an ordinary one. */
+  /** Turns the early fencing into an ordinary fencing, and handles its result if it has one. */
   void releaseEarly(Draft<NodesState, NodesEffect> draft) {
     EarlyFencing early = draft.state().early();
     if (early.target().isPresent()) {
@@ -87,7 +87,7 @@ final class FencingResults {
       draft.refuse(NodesRefusal.ALREADY_AWAITED);
       return;
     }
-    // A result without an epoch is of the current one, unless the target takes part in that.
+    // A result without an epoch counts for the current epoch, unless the target is in the view.
     Optional<Long> asOf =
         fenced
             .asOf()
@@ -103,7 +103,7 @@ final class FencingResults {
     succeed(draft, target, task);
   }
 
-  /** The fencer has not answered. The next plan asks it again. */
+  /** The fencer has not answered in time. The next plan requests the fencing again. */
   static void overdue(Draft<NodesState, NodesEffect> draft, NodeName target) {
     forget(draft, target);
     draft.set(draft.state().withAdmission(old -> old.abandoned(ImmutableList.of(target))));
@@ -111,8 +111,8 @@ final class FencingResults {
   }
 
   /**
-   * Lets a barred node in. The fencing may just have reset it, and a round must not count it as a
-   * member then. An election needs its vote, or a view without it.
+   * Admits a barred node by an election. The fencing may just have reset the node, which must not
+   * count as a member then. An election ends only with the node's vote, or in a view without it.
    */
   static void admitReleased(Draft<NodesState, NodesEffect> draft) {
     NodesState state = draft.state();
@@ -122,7 +122,7 @@ final class FencingResults {
     }
   }
 
-  /** The next round needs the fencing too: it often begins before the CIB has this one's edits. */
+  /** Records a fencing in memory too: the next round often begins before the CIB has the edits. */
   private static void record(
       Draft<NodesState, NodesEffect> draft, NodeName node, long asOf, boolean remote) {
     if (remote) {
@@ -137,7 +137,7 @@ final class FencingResults {
     }
   }
 
-  /** A remote node returns without a new epoch, so only the DC of the request may record this. */
+  /** A remote node returns without a new epoch, so only the requesting DC records its fencing. */
   static void remoteFenced(Draft<NodesState, NodesEffect> draft, NodeName node, long asOf) {
     NodesState state = draft.state();
     if (state.dcRound().filter(dcRound -> dcRound.epoch().number() == asOf).isPresent()) {
@@ -153,7 +153,7 @@ final class FencingResults {
         () -> draft.emit(new NodesEffect.WantPlan(target + " was fenced")));
   }
 
-  /** After a failure the pauses grow, but the attempts never end. */
+  /** Ends a fencing task. A failed fencing is retried without limit, after growing pauses. */
   private static void conclude(
       Draft<NodesState, NodesEffect> draft, NodeName target, FencingTask task, boolean succeeded) {
     forget(draft, target);
@@ -175,7 +175,7 @@ final class FencingResults {
     return state.dcRound().flatMap(dcRound -> dcRound.task(target, /* fences= */ true));
   }
 
-  /** The task that this DC has requested in its present round. */
+  /** The fencing task that a result answers, if this DC has requested it in its current round. */
   private static Optional<FencingTask> ownTask(NodesState state, NodesEvent.FenceEnded ended) {
     return state
         .dcRound()

@@ -4,11 +4,11 @@ import com.google.common.collect.ImmutableSortedMap;
 import java.time.Duration;
 
 /**
- * A fencing or an unfencing of a plan. It outlasts that plan, and the next one takes it over.
+ * A fencing or an unfencing of a plan. The task outlasts its plan, and the next plan takes it over.
  *
- * @param transition the number of the last plan that had it
- * @param id of its action in that plan
- * @param action for the device; {@code on} unfences
+ * @param transition the number of the last plan that had the task
+ * @param id the id of the task's action in the plan {@code transition}
+ * @param action the action of the fence device; {@code on} unfences
  * @param digests node attributes that record the devices of an unfencing
  */
 public record FencingTask(
@@ -19,12 +19,12 @@ public record FencingTask(
     Duration delay,
     ImmutableSortedMap<String, String> digests) {
 
-  /** Whether it brings the node down. */
+  /** Whether the task is a fencing, not an unfencing. */
   public boolean fences() {
     return fences(action);
   }
 
-  /** Whether a device's action brings the node down. */
+  /** Whether a device's action is a fencing, not an unfencing. */
   public static boolean fences(String action) {
     return !action.equals("on");
   }

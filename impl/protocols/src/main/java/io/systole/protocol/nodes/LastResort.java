@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides whether the voters of an election that does not end fence its silent members. No
- * scheduler runs without a DC, so only the settings that forbid every fencing count.
+ * Decides whether the voters of a stalled election fence the members that do not vote. No scheduler
+ * runs without a DC, so only the settings that forbid every fencing count.
  *
  * <p>Spec: {@code LastResort}.
  *
- * @param mayFence whether the view has quorum, or the cluster ignores its loss
+ * @param mayFence whether the view has quorum, or the cluster ignores the loss of quorum
  */
 public record LastResort(
     ImmutableSortedSet<NodeName> members,

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Gives a node whose controller is missing its time to come back. Only a confirmed join ends that
- * time, so a controller that comes and goes can't put its fencing off. Every controller counts the
- * time, because any of them may be the DC when it is over.
+ * Gives a missing controller time to come back. Only a confirmed join stops the timer, so a
+ * controller that comes and goes can't postpone its node's fencing. Every controller runs the
+ * timer, because any controller may be the DC when the timer fires.
  */
 final class MissingControllers {
 
@@ -20,12 +20,12 @@ final class MissingControllers {
     this.self = self;
   }
 
-  /** A round may not complete without a known member, so its time begins with the view. */
+  /** Starts the timers with the view, since a round may not complete without a known member. */
   void viewChanged(Draft<NodesState, NodesEffect> draft, NodesEvent.ViewChanged changed) {
     update(draft, changed.view(), changed.expected(), changed.expected().up());
   }
 
-  /** A member that was left behind has had its time. */
+  /** Gives up on each awaited member of the view: it has not joined the completed round. */
   void roundCompleted(Draft<NodesState, NodesEffect> draft, View view, Expectations expected) {
     update(draft, view, expected, view.nodes());
     for (NodeName node : Sets.intersection(draft.state().tracker().awaited(), view.members())) {
@@ -34,7 +34,7 @@ final class MissingControllers {
     }
   }
 
-  /** A node that was fenced runs nothing, though it may have booted before anybody missed it. */
+  /** Awaits missing controllers. A fenced node is skipped: it runs nothing, even after a boot. */
   private void update(
       Draft<NodesState, NodesEffect> draft,
       View view,
@@ -56,7 +56,7 @@ final class MissingControllers {
     }
   }
 
-  /** The node has confirmed a join, or was fenced. */
+  /** Stops waiting for a node that has confirmed a join or was fenced. */
   static void forget(Draft<NodesState, NodesEffect> draft, NodeName node) {
     keepOnly(draft, other -> !other.equals(node));
   }

@@ -9,11 +9,11 @@ import java.util.Optional;
  * fencing.
  *
  * @param missing the nodes that should be members, and are not in the view
- * @param wereWorking whether all of those had joined, and none was shutting down
- * @param fenceable whether the configuration lists them as full members, and has a fence device
+ * @param wereWorking whether all missing nodes had joined, and none was shutting down
+ * @param fenceable whether the missing nodes are listed as full members, and a fence device exists
  * @param delayed whether {@code transition-delay} or {@code priority-fencing-delay} is set
  * @param unmanaged whether anything is unmanaged or in maintenance. Nothing is fenced while no
- *     resource is managed, and only the scheduler knows whether one is
+ *     resource is managed, and only the scheduler knows whether a resource is managed
  */
 public record NodeLoss(
     ImmutableList<NodeName> missing,

@@ -12,17 +12,16 @@ import java.util.function.Predicate;
 /**
  * The controller's knowledge of the other nodes, kept from round to round.
  *
- * @param since the number of the first epoch that this controller was a member of; 0 before
+ * @param since the number of the first epoch that this controller was a member of; 0 until then
  * @param lastMember the number of the last epoch in which each node was a member. A fencing that
- *     was asked for before it proves nothing about what the node may have started since.
- * @param fencings the number of the last epoch in which a fencing of each node was asked for that
- *     has succeeded
- * @param awaited nodes whose controller was missed, while their time to confirm a join runs
+ *     was requested earlier proves nothing about resources that the node has started since.
+ * @param fencings by node, the number of the last epoch in which a successful fencing was requested
+ * @param awaited nodes whose controller is missing, and still has time to confirm a join
  * @param givenUp nodes whose controller did not come back in time
  * @param fencingFailures how often in a row each node could not be fenced
- * @param recent how often the cluster has fenced each node lately, until that node has taken part
- *     in a round
- * @param admission of nodes that return during their fencing
+ * @param recent how often the cluster has fenced each node lately; kept until the node has taken
+ *     part in a round
+ * @param admission the admission of nodes that return during their fencing
  */
 @RecordBuilder
 public record NodeTracker(
@@ -36,7 +35,6 @@ public record NodeTracker(
     Admission admission)
     implements NodeTrackerBuilder.With {
 
-  /** Nothing is remembered. */
   public static final NodeTracker NONE =
       new NodeTracker(
           0,
@@ -48,7 +46,7 @@ public record NodeTracker(
           ImmutableSortedMap.of(),
           Admission.OPEN);
 
-  /** Whether a success of a fencing that was asked for in the epoch {@code asOf} counts now. */
+  /** Whether a successful fencing that was requested in the epoch {@code asOf} counts now. */
   public boolean counts(NodeName node, long asOf) {
     return asOf >= Math.max(since, lastMember.getOrDefault(node, 0L));
   }
@@ -64,7 +62,7 @@ public record NodeTracker(
     return SortedCollections.only(fencings.keySet(), this::isFenced);
   }
 
-  /** These nodes take part in an epoch: their earlier fencings and failures no longer count. */
+  /** Records the members of an epoch. Their earlier fencings and failures no longer count. */
   public NodeTracker members(long epoch, Collection<NodeName> members) {
     TreeMap<NodeName, Long> last = new TreeMap<>(lastMember);
     TreeMap<NodeName, Integer> failures = new TreeMap<>(fencingFailures);
@@ -78,7 +76,7 @@ public record NodeTracker(
         .withAdmission(admission.abandoned(members));
   }
 
-  /** Whether the node's controller was missed, and has not confirmed a join since. */
+  /** Whether the node's controller went missing, and has not confirmed a join since. */
   public boolean isMissing(NodeName node) {
     return awaited.contains(node) || givenUp.contains(node);
   }
@@ -92,7 +90,7 @@ public record NodeTracker(
         .withGivenUp(SortedCollections.with(givenUp, node));
   }
 
-  /** Only {@code missing} nodes can still be awaited or given up. */
+  /** Keeps only the {@code missing} nodes among the awaited and the given-up nodes. */
   NodeTracker missingOnly(Predicate<NodeName> missing) {
     return withAwaited(SortedCollections.only(awaited, missing))
         .withGivenUp(SortedCollections.only(givenUp, missing));
@@ -103,7 +101,7 @@ public record NodeTracker(
         SortedCollections.with(fencingFailures, node, fencingFailures.getOrDefault(node, 0) + 1));
   }
 
-  /** A fencing of the node that was requested in the epoch {@code asOf} has succeeded. */
+  /** Records the success of a fencing that was requested in the epoch {@code asOf}. */
   public NodeTracker fenced(NodeName node, long asOf) {
     return withoutFailures(node)
         .withFencings(

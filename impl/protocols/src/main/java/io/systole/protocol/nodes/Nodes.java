@@ -6,8 +6,8 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 
 /**
- * The life of each peer as a controller sees it. Only this machine requests a fencing, and only it
- * decides whether one counts.
+ * Tracks the state of each peer of a controller. Only this machine requests a fencing, and decides
+ * whether a fencing counts.
  *
  * <p>Spec: {@code NodesNode}.
  */
@@ -49,7 +49,7 @@ public final class Nodes implements Machine<NodesState, NodesEvent, NodesEffect>
       case NodesEvent.LastCallPassed call -> silent.lastCall(draft, call);
       case NodesEvent.DevicesCorrected corrected -> FencingRequests.corrected(draft, corrected);
       case NodesEvent.VotingChanged changed -> SilentMembers.votingChanged(draft, changed);
-      // This process may have been the one that was paused, with the votes waiting in its queue.
+      // Wait once more: this process itself may have been paused, with the votes in its queue.
       case NodesEvent.SilencePassed _ -> draft.emit(new NodesEffect.StartLastCall());
       case NodesEvent.PlanStarted _ -> results.releaseEarly(draft);
       case NodesEvent.FencerConnected(Situation situation) ->

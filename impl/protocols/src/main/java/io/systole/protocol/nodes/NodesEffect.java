@@ -11,16 +11,16 @@ public sealed interface NodesEffect {
   record Fence(Epoch epoch, NodeName target, String action, Duration timeout, Duration delay)
       implements NodesEffect {}
 
-  /** The fencer declines this if it knows of another fencing of the target. */
+  /** Request an early fencing. The fencer declines if it knows of another fencing of the target. */
   record FenceEarly(Fence fence) implements NodesEffect {}
 
   /** Log why a silent member is not fenced. */
   record Warn(NodeName silent, String reason) implements NodesEffect {}
 
-  /** This DC has no quorum and could not have itself fenced. The others count on its end. */
+  /** Stop this DC: it has no quorum and failed to fence itself, but its peers rely on its end. */
   record StopSelf() implements NodesEffect {}
 
-  /** Close all else that belongs to a DC. */
+  /** End the DC's work in the other machines: the ledger, the plan and the proposals. */
   record Resign() implements NodesEffect {}
 
   record CallElection() implements NodesEffect {}
@@ -28,7 +28,7 @@ public sealed interface NodesEffect {
   /** Replace a complete round by a new one. */
   record RepeatRound(Epoch round) implements NodesEffect {}
 
-  /** A fencing may let the round begin a term. */
+  /** Review the round's term, because a fencing may let the round begin a term. */
   record ReviewTerm() implements NodesEffect {}
 
   record WantPlan(String reason) implements NodesEffect {}
@@ -39,21 +39,21 @@ public sealed interface NodesEffect {
   /** Pass the end of a fencing on to the plan. */
   record EndFencing(NodeName target, FencingTask task, boolean succeeded) implements NodesEffect {}
 
-  /** The action of the running plan needs no fencing. */
+  /** Confirm a fencing action of the running plan, because no fencing is needed. */
   record SkipFencing(int id) implements NodesEffect {}
 
-  /** Write the state of each cluster node, which begins the work of a DC. */
+  /** Write the state of each cluster node into the CIB. This is a new DC's first work. */
   record RecordStandings(ImmutableSortedMap<NodeName, Standing> standings) implements NodesEffect {}
 
   /** A change of the CIB or of node attributes. */
   sealed interface Recording extends NodesEffect {}
 
-  /** Write why these nodes take no orders. An empty text ends a fault. */
+  /** Write why these nodes take no orders. An empty text clears a fault. */
   record RecordFaults(ImmutableSortedMap<NodeName, String> faults) implements Recording {}
 
   record RecordWithoutController(NodeName node) implements Recording {}
 
-  /** The node runs nothing, and its operations have ended. */
+  /** Record that the node is fenced: it runs nothing, and its operations have ended. */
   record RecordFenced(NodeName node) implements Recording {}
 
   record RecordRemoteFenced(NodeName node) implements Recording {}
@@ -61,10 +61,10 @@ public sealed interface NodesEffect {
   record RecordUnfenced(NodeName node, ImmutableSortedMap<String, String> digests, long nowSeconds)
       implements Recording {}
 
-  /** A device may cut the node off even if its success is never reported. */
+  /** Forget the node's unfencing: a device may cut the node off without reporting a success. */
   record ForgetUnfencing(NodeName node) implements Recording {}
 
-  /** Put the node in standby, because it was fenced so often. */
+  /** Put the node in standby, because it was recently fenced {@code lately} times. */
   record HoldBack(NodeName node, int lately) implements Recording {}
 
   /** The start or the end of a timer. */
@@ -82,13 +82,13 @@ public sealed interface NodesEffect {
 
   record CancelDeadline(NodeName target) implements Timing {}
 
-  /** The pause grows with the failures in a row. */
+  /** Start the pause before the next fencing attempt. It grows with consecutive failures. */
   record StartRetry(int failures) implements Timing {}
 
   record StartSilence() implements Timing {}
 
   record StartLastCall() implements Timing {}
 
-  /** Cancel the timers of the silence and of the last call. */
+  /** Cancel both timers that wait for the votes of silent members. */
   record CancelSilence() implements Timing {}
 }

@@ -25,9 +25,9 @@ public sealed interface NodesEvent {
   /**
    * The state of the join after an event.
    *
-   * @param round that this node leads
+   * @param round the round that this node leads
    * @param offer the round in which this node takes part
-   * @param members of the view
+   * @param members the members of the view
    */
   record JoinObserved(
       Optional<Epoch> round,
@@ -65,11 +65,10 @@ public sealed interface NodesEvent {
   record MemberOverdue(NodeName node) implements NodesEvent {}
 
   /**
-   * The CIB has all edits of this DC.
+   * The faults of the nodes, read once the CIB has all edits of this DC.
    *
-   * @param members of the view
-   * @param recorded the fault that the CIB has for each node of the view that has a state; may be
-   *     empty
+   * @param members the members of the view
+   * @param recorded the fault in the CIB, maybe empty, of each node of the view that has a state
    * @param reported the faults that nodes report of their own daemons
    */
   record FaultsObserved(
@@ -91,13 +90,13 @@ public sealed interface NodesEvent {
   /**
    * This node leads a round, and its replica has seen the end of its term.
    *
-   * @param term the number of that term
-   * @param loss as that replica's CIB shows it
+   * @param term the number of the ended term
+   * @param loss the lost nodes, as this node's CIB shows them
    */
   record TermEnded(Epoch round, long term, NodeLoss loss, Situation situation)
       implements NodesEvent {}
 
-  /** The last votes of an election have had their time. */
+  /** The final wait for the missing votes of an election has ended. */
   record LastCallPassed(
       ImmutableSortedSet<NodeName> members,
       ImmutableSortedSet<NodeName> voters,
@@ -105,9 +104,9 @@ public sealed interface NodesEvent {
       implements NodesEvent {}
 
   /**
-   * A change that waits for a fencing has other fence devices.
+   * A configuration change that waits for a fencing modifies the fence devices.
    *
-   * @param absent the nodes that can't be reached and have not left in order
+   * @param absent the nodes that can't be reached and have not shut down cleanly
    * @param plannable whether the acknowledged configuration has a device, so that a plan can fence
    */
   record DevicesCorrected(
@@ -136,7 +135,7 @@ public sealed interface NodesEvent {
   record EarlyFencingDeclined(Epoch epoch, NodeName target, Situation situation)
       implements NodesEvent {}
 
-  /** The answer to a request of this controller. It may have been replaced as the DC since. */
+  /** The answer to a fencing request of this controller, which may no longer be the DC. */
   record FenceEnded(
       Epoch epoch,
       NodeName target,
@@ -147,20 +146,20 @@ public sealed interface NodesEvent {
       implements NodesEvent {}
 
   /**
-   * Somebody has had a peer fenced, with success.
+   * A peer was fenced successfully, whoever requested the fencing.
    *
    * @param asOf the epoch of the request, if it is known
-   * @param own whether this controller may have requested it, so that {@link FenceEnded} follows
+   * @param own whether this controller may be the requester, so that {@link FenceEnded} follows
    * @param reachable whether the target is in the view
    */
   record PeerFenced(
       NodeName target, Optional<Epoch> asOf, boolean own, boolean remote, boolean reachable)
       implements NodesEvent {}
 
-  /** The cluster has fenced the node so often within {@code fencing-hold-period}, or in a row. */
+  /** How often the cluster has fenced the node in {@code fencing-hold-period}, or in a row. */
   record FencingsCounted(NodeName target, int lately) implements NodesEvent {
 
-    /** Requests that one reset has answered end at the same time, and count once. */
+    /** Counts recent fencings. Requests answered by one reset share an age, and count once. */
     public static FencingsCounted within(NodeName target, List<Duration> ago, Duration period) {
       return new FencingsCounted(
           target, (int) ago.stream().distinct().filter(one -> one.compareTo(period) <= 0).count());

@@ -4,11 +4,11 @@ import io.systole.kernel.Refusal;
 
 /** Why {@link Nodes} did not act on an event. */
 public enum NodesRefusal implements Refusal {
-  /** This is for the DC of a complete round. */
+  /** Only the DC of a complete round handles the event. */
   NOT_DC,
   /** The node takes no orders. */
   NOT_A_MEMBER,
-  /** The timer is about something that is over. */
+  /** The wait that the timer limited has already ended. */
   TIMER_OVER,
   /** An early fencing was considered for this round before. */
   ALREADY_CONSIDERED,

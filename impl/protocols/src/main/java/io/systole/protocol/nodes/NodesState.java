@@ -26,7 +26,7 @@ public record NodesState(NodeTracker tracker, Optional<DcRound> dcRound, EarlyFe
     return dcRound.filter(dc -> dc.fenced().contains(node)).isPresent();
   }
 
-  /** Whether an order for the node may wait in the ledger: it is a member, or may return. */
+  /** Whether orders for the node may wait in the ledger: the node is a member, or may return. */
   public boolean mayTakeOrders(NodeName node) {
     return dcRound.filter(dc -> dc.members().contains(node)).isPresent()
         || tracker.awaited().contains(node);

@@ -10,14 +10,14 @@ import io.systole.kernel.Step;
 import java.util.Optional;
 
 /**
- * Decides when this node takes part in the cluster, and when it ends.
+ * Decides when this node takes part in the cluster, and when its daemons end.
  *
- * <p>A controller is in its groups only while the daemons of its node answer. Without them it could
- * neither confirm a join nor act as the DC, and all rounds would wait for it. While it stands
- * aside, the others treat it as a missing controller, also those of an older version.
+ * <p>A controller is in its groups only while the daemons of its node answer. Without the daemons
+ * it could neither confirm a join nor act as the DC, and all rounds would wait for it. While a
+ * controller is outside its groups, its peers treat it as missing, also peers of an older version.
  *
- * <p>To leave in order, a node sets the attribute {@code shutdown}. The scheduler stops its
- * resources, and the DC orders it to leave.
+ * <p>To shut down cleanly, a node sets the attribute {@code shutdown}. The scheduler stops the
+ * node's resources, and the DC orders the node to leave.
  *
  * <p>Spec: {@code ParticipationNode}. See docs/adr/0043.
  */
@@ -105,7 +105,7 @@ public final class Participation
     }
   }
 
-  /** This node knows what it runs, so it can take part. One that runs something must not end. */
+  /** The node can take part now. If it is misconfigured, it ends, unless it runs a resource. */
   private static void historyArrived(
       Draft<ParticipationState, ParticipationEffect> draft,
       ParticipationEvent.HistoryArrived arrived) {
@@ -143,7 +143,7 @@ public final class Participation
     }
   }
 
-  /** A node that returns before a DC has noticed its absence must not be ordered to leave again. */
+  /** Clears a stale shutdown attribute, so that a quickly returned node need not leave again. */
   private static void shutdownFound(Draft<ParticipationState, ParticipationEffect> draft) {
     if (draft.state().leavingSince().isPresent()) {
       draft.refuse(ParticipationRefusal.LEAVING);
@@ -153,8 +153,9 @@ public final class Participation
   }
 
   /**
-   * A fenced node may boot while it is still cut off. The numbers of its epochs then do not show
-   * that they follow the fencing, because each part of a cluster counts by itself.
+   * An epoch counts only with quorum or a resource. A fenced node may boot while still cut off, and
+   * each partition numbers its own epochs, so the numbers would not show that they follow the
+   * fencing.
    */
   private static void epochJoined(
       Draft<ParticipationState, ParticipationEffect> draft, ParticipationEvent.EpochJoined joined) {
@@ -164,8 +165,9 @@ public final class Participation
   }
 
   /**
-   * A device may report a success that was none, or cut only the storage off, and an administrator
-   * may confirm by mistake. A node that was reset may learn of that only when it is back.
+   * Stops this node if it was fenced but still runs: a device may report a false success or cut off
+   * only the storage, and an administrator may confirm by mistake. A node that was really reset may
+   * learn of its fencing only after the boot.
    *
    * <p>Source: <i>Pacemaker Explained</i>, cluster options, {@code fencing-reaction}.
    */
@@ -178,7 +180,7 @@ public final class Participation
     }
   }
 
-  /** The numbers of the epochs decide only if the fencing names no boot. */
+  /** Whether the fencing concerns this run of the node. Epochs decide if it names no boot. */
   private static boolean isOfThisRun(
       ParticipationState state, ParticipationEvent.SelfFenced fenced) {
     if (fenced.boot() == ParticipationEvent.FencedBoot.OTHER) {
@@ -208,7 +210,7 @@ public final class Participation
     draft.emit(new ParticipationEffect.AskHistory());
   }
 
-  /** Starts the time of a daemon, unless it runs already or is over. */
+  /** Starts the timer for a daemon's answer, unless the timer is running or has expired. */
   private static void await(Draft<ParticipationState, ParticipationEffect> draft, Service daemon) {
     ParticipationState.Daemons daemons = draft.state().daemons();
     if (!daemons.awaited().contains(daemon) && !daemons.overdue().contains(daemon)) {

@@ -10,7 +10,7 @@ public sealed interface ParticipationEffect {
 
   record CancelLimit(Service daemon) implements ParticipationEffect {}
 
-  /** Make this node's attributes agree with its faults. */
+  /** Update the node attributes that report this node's faults. */
   record ReportFaults() implements ParticipationEffect {}
 
   record AskHistory() implements ParticipationEffect {}
@@ -20,11 +20,11 @@ public sealed interface ParticipationEffect {
   /**
    * Join the groups of the controllers.
    *
-   * @param again whether this controller has been in them before
+   * @param again whether this controller has been in the groups before
    */
   record EnterGroups(boolean again) implements ParticipationEffect {}
 
-  /** Leave them. No view arrives any more, so the last one must not be trusted for its quorum. */
+  /** Leave the groups. No more views arrive, so the last view's quorum must not be trusted. */
   record StandAside(String reason) implements ParticipationEffect {}
 
   /** Set the shutdown attribute to a time, or remove it. */
@@ -36,6 +36,6 @@ public sealed interface ParticipationEffect {
 
   record EndMisconfigured(String reason) implements ParticipationEffect {}
 
-  /** End all that this node runs: the others may already have started its resources. */
+  /** End everything on this node: other nodes may already have started its resources. */
   record StopAtOnce(String reason) implements ParticipationEffect {}
 }

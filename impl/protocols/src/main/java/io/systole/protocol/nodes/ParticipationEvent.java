@@ -21,7 +21,7 @@ public sealed interface ParticipationEvent {
   /**
    * The executor has sent its whole history.
    *
-   * @param holding whether it has a resource that may be active
+   * @param holding whether the history has a resource that may be active
    * @param conflict why this node may not join as it is configured
    * @param hadView whether this controller has been in its groups before
    */
@@ -42,7 +42,7 @@ public sealed interface ParticipationEvent {
 
   record LeaveAllowed(String reason) implements ParticipationEvent {}
 
-  /** This node has taken the offer of a round in its present view. */
+  /** This node has accepted the offer to join a round in its current view. */
   record EpochJoined(Epoch epoch, boolean quorate) implements ParticipationEvent {}
 
   /** This node's executor is ordered to start, promote or migrate a resource. */
@@ -64,6 +64,6 @@ public sealed interface ParticipationEvent {
     UNNAMED
   }
 
-  /** The other nodes count on the end of this one, and no device has brought it about. */
+  /** No device could fence this node, although the other nodes rely on its end. */
   record SelfFencingFailed() implements ParticipationEvent {}
 }

@@ -6,7 +6,7 @@ import io.systole.kernel.Refusal;
 public enum ParticipationRefusal implements Refusal {
   /** The daemon has answered meanwhile. */
   TIMER_OVER,
-  /** The executor sends its history when it connects. */
+  /** The executor is not connected. It sends its history when it connects. */
   NO_EXECUTOR,
   /** This node is leaving already. */
   LEAVING,

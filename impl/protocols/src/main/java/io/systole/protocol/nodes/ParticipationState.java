@@ -9,13 +9,12 @@ import java.util.Optional;
  * Whether this node can take part in the cluster.
  *
  * @param inGroups whether this controller is in its groups, or is joining them
- * @param daemons of this node
- * @param holding whether the executor had a resource that is not stopped when it last reported its
- *     history
+ * @param daemons the state of this node's daemons
+ * @param holding whether the executor's last reported history had a resource that is not stopped
  * @param since the number of the first epoch in which this controller had quorum or a resource; 0
- *     before
+ *     until then
  * @param leavingSince when this node was asked to leave, in seconds since 1970
- * @param left whether it may leave, or has left: it takes part in nothing any more
+ * @param left whether this node may leave or has left, and so takes part in nothing any more
  */
 @RecordBuilder
 public record ParticipationState(
@@ -39,9 +38,9 @@ public record ParticipationState(
   /**
    * The daemons of this node.
    *
-   * @param connected those that answer
-   * @param awaited those that are away or owe an answer, while their time runs
-   * @param overdue those whose time is over
+   * @param connected the daemons that answer
+   * @param awaited the daemons that are disconnected or owe an answer, while their timer runs
+   * @param overdue the daemons whose timer has expired
    */
   public record Daemons(
       ImmutableSortedSet<Service> connected,
@@ -52,7 +51,7 @@ public record ParticipationState(
     return daemons.connected.contains(daemon);
   }
 
-  /** Why this controller stands aside. */
+  /** The fault of a daemon that keeps this controller out of its groups. */
   public Optional<String> daemonFault() {
     return daemons.overdue.stream()
         .findFirst()

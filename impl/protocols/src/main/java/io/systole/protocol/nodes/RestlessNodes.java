@@ -8,16 +8,15 @@ import io.systole.kernel.SortedCollections;
 import java.util.Set;
 
 /**
- * Holds back nodes that had to be fenced several times in a short while or in a row: whatever
- * brings them down would do so again as soon as they run something. Such a node joins, and votes,
- * and is in standby until an administrator lets it work again. The scheduler still uses it as the
- * last choice.
+ * Holds back nodes that were fenced several times in a short while or in a row, because the cause
+ * would recur as soon as they run a resource. A held node joins and votes, but is in standby until
+ * an administrator releases it. The scheduler still uses the node as the last choice.
  */
 final class RestlessNodes {
 
   private RestlessNodes() {}
 
-  /** Any controller may be the DC when the node is back, so all of them count. */
+  /** Every controller keeps the count, since any controller may be the DC when the node returns. */
   static void counted(Draft<NodesState, NodesEffect> draft, NodesEvent.FencingsCounted counted) {
     NodeTracker tracker = draft.state().tracker();
     ImmutableSortedMap<NodeName, Integer> recent =
@@ -25,7 +24,7 @@ final class RestlessNodes {
     draft.set(draft.state().with(tracker.withRecent(recent)));
   }
 
-  /** Only the first round after a fencing holds a node back, so a released node stays released. */
+  /** Forgets the members' counts, so only the first round after a fencing holds a node back. */
   static NodeTracker present(NodeTracker tracker, Set<NodeName> members) {
     return tracker.withRecent(
         ImmutableSortedMap.copyOfSorted(
@@ -43,8 +42,8 @@ final class RestlessNodes {
   }
 
   /**
-   * Whether a node has returned from far too many fencings without a controller that lasts. It
-   * can't be held back, and each return interrupts the recovery on the other nodes.
+   * Whether a node has returned from far too many fencings without a stable controller. The node
+   * can't be put in standby, and each return interrupts the recovery on the other nodes.
    */
   static boolean mustStayOff(NodeTracker tracker, NodeName node, Situation situation) {
     long limit = situation.policy().holdLimit();

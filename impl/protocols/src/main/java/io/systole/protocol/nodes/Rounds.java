@@ -48,7 +48,7 @@ final class Rounds {
 
   void completed(Draft<NodesState, NodesEffect> draft, NodesEvent.RoundCompleted round) {
     View view = round.view();
-    // A confirmation may have come while there was no DC.
+    // An administrator may have confirmed a node as off while there was no DC.
     for (NodeName off : Sets.difference(round.confirmedOff(), view.nodes())) {
       draft.set(draft.state().with(draft.state().tracker().fenced(off, round.epoch().number())));
     }
@@ -115,7 +115,7 @@ final class Rounds {
     draft.emit(new NodesEffect.Resign());
   }
 
-  /** Only a round makes a member's executor report all its operations. */
+  /** Repeats the round, because only a round makes an executor report all its operations. */
   static void memberOverdue(Draft<NodesState, NodesEffect> draft, NodeName node) {
     draft
         .state()

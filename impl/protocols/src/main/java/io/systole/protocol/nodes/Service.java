@@ -1,6 +1,6 @@
 package io.systole.protocol.nodes;
 
-/** A daemon of the same node that the controller makes use of. */
+/** A daemon on the controller's node that the controller uses. */
 public enum Service {
   CIB,
   SCHEDULER,

@@ -7,8 +7,7 @@ import java.util.Optional;
 
 /**
  * Names the fault of each node that is in the view and takes no orders. The CIB has the attributes
- * of members only, so the DC records the fault in the node's state. It stays there until the node
- * joins.
+ * of members only, so the DC records the fault in the node's state, until the node joins.
  *
  * <p>Spec: {@code FaultsObserved}.
  */
@@ -34,7 +33,7 @@ final class SickNodes {
     }
   }
 
-  /** A node's own report is more exact than anything that the DC can see. */
+  /** The fault to record. A node's own report goes first, as it is more exact than the DC's. */
   private static String fault(
       NodesState state, NodesEvent.FaultsObserved seen, NodeName node, String recorded) {
     if (state.dcRound().orElseThrow().members().contains(node)) {

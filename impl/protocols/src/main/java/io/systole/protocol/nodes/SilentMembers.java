@@ -5,9 +5,9 @@ import io.systole.kernel.NodeName;
 import java.util.Optional;
 
 /**
- * Fences a member that does not vote. Corosync keeps a process in its groups for as long as it
- * exists, and one that hangs in the kernel can't be killed. No election and no round ends beside
- * it, so no scheduler can order this fencing.
+ * Fences a member that does not vote. Corosync keeps a process in its groups for as long as the
+ * process exists, and a process that hangs in the kernel can't be killed. The silent member blocks
+ * every election and every round, so no scheduler can plan this fencing.
  */
 final class SilentMembers {
 

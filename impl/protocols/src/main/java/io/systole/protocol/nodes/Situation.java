@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public record Situation(Optional<View> view, Epoch seen, boolean fencer, FencingPolicy policy) {
 
-  /** Whether this part of the cluster may fence at all. */
+  /** Whether this partition may fence at all. */
   boolean mayFence() {
     return view.filter(View::quorate).isPresent() || policy.ignoresQuorum();
   }

@@ -1,17 +1,20 @@
 package io.systole.protocol.nodes;
 
-/** The state of a cluster node after a round. The scheduler decides on its fencing by that. */
+/**
+ * The state of a cluster node after a round. The scheduler decides by this state whether to fence
+ * the node.
+ */
 public enum Standing {
-  /** It takes orders. */
+  /** The node has joined, and takes orders. */
   MEMBER,
-  /** Its controller is in the view and did not join. */
+  /** The node's controller is in the view, but did not join. */
   LEFT_BEHIND,
-  /** Its controller is missing, and has time left to return. */
+  /** The node's controller is missing, and has time left to return. */
   AWAITED,
-  /** Its controller did not return in time. */
+  /** The node's controller did not return in time. */
   WITHOUT_CONTROLLER,
-  /** It can't be reached, or has left in order. */
+  /** The node can't be reached, or has shut down cleanly. */
   LOST,
-  /** It was fenced since it was last a member. */
+  /** The node was fenced since it was last a member. */
   FENCED
 }

@@ -9,12 +9,12 @@ import io.systole.kernel.NodeName;
  * The conditions under which the ledger admits orders.
  *
  * @param members the cluster nodes that take orders
- * @param unheard whether a node counts as online although its controller is missing. It may have
- *     been the DC and not have recorded its last orders, so nothing may become active
- * @param places of the nodes that have a limit of their own
- * @param otherPlaces of each other node
+ * @param unheard whether a node counts as online although its controller is missing. That node may
+ *     have been the DC and not have recorded its last orders, so nothing may become active
+ * @param places the operation limits of the nodes that have a limit of their own
+ * @param otherPlaces the operation limit of each node that is not in {@code places}
  * @param batch how many operations may run in the cluster, without monitors; 0 for any number
- * @param migrations how many parts of migrations may run on a node; negative for any number
+ * @param migrations how many migration operations may run on a node; negative for any number
  */
 @RecordBuilder
 public record ActionLimits(

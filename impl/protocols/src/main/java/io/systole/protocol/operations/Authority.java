@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The DC that a member obeys.
  *
- * @param seen the greatest epoch that it knows
- * @param confirmed the round that it has confirmed
+ * @param seen the greatest epoch that the member knows
+ * @param confirmed the round that the member has confirmed
  */
 public record Authority(Epoch seen, Optional<Epoch> confirmed) {}

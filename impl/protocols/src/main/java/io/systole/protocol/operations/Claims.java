@@ -14,7 +14,7 @@ import org.pcollections.TreePMap;
 /**
  * A set of claims, at most one per node and resource.
  *
- * @param byNode has no empty map
+ * @param byNode the claims by node and resource. A node without claims has no entry
  */
 public record Claims(TreePMap<NodeName, TreePMap<String, Claim>> byNode) {
 
@@ -40,19 +40,19 @@ public record Claims(TreePMap<NodeName, TreePMap<String, Claim>> byNode) {
     return Optional.ofNullable(held(node).get(resource));
   }
 
-  /** The claims of one id on all nodes. */
+  /** The claims for exactly this resource id, on all nodes. */
   Stream<Claim> ofId(String id) {
     return byNode.values().stream().flatMap(held -> Stream.ofNullable(held.get(id)));
   }
 
-  /** The claims of a configured resource on all nodes, under each number of an instance. */
+  /** The claims of a configured resource on all nodes, including its numbered instances. */
   Stream<Claim> ofAllInstances(String id) {
     return byNode.values().stream()
         .flatMap(
             held -> Stream.concat(Stream.ofNullable(held.get(id)), numbered(id, held).stream()));
   }
 
-  /** The claims of a node under this id and the number of an instance. */
+  /** A node's claims for the numbered instances of a resource, such as {@code id:0}. */
   Collection<Claim> numbered(String id, NodeName node) {
     return numbered(id, held(node));
   }

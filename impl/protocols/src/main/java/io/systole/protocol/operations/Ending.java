@@ -4,10 +4,10 @@ package io.systole.protocol.operations;
 public enum Ending {
   /** The result is the expected one. */
   SUCCEEDED,
-  /** The result is another one. */
+  /** The result is not the expected one. */
   FAILED,
-  /** The executor does not run it, and will not begin it any more. */
+  /** The executor has not begun the operation, and never will. */
   NEVER_BEGUN,
-  /** The executor is gone, and with it the result. */
+  /** The executor is gone, so the result is lost. */
   UNKNOWN
 }

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides during one dispatch which orders the claims allow. No plan can get past these rules.
+ * Decides during one dispatch which orders the claims allow. No plan can bypass these rules.
  *
  * <p>Spec: {@code Overlaps}, {@code AwaitsReport} and {@code Objection} of ClaimRules.
  */
@@ -50,14 +50,14 @@ final class Guard {
     }
   }
 
-  /** Whether its result can end or make a claim. */
+  /** Whether the result of the call can create or end a claim. */
   static boolean isDecisive(LedgerEntry.Call call) {
     return call.isClaimed() && (call.changesRole() || call.isProbe());
   }
 
   /**
-   * Whether the order has to wait, because it could run beside an activation for the same node. Its
-   * result would then prove nothing.
+   * Whether the order has to wait, because it could overlap an activation for the same node. The
+   * order's result would then prove nothing.
    */
   boolean overlaps(LedgerEntry order) {
     LedgerEntry.Call call = order.call();
@@ -94,14 +94,14 @@ final class Guard {
       return refusal(call, Cause.UNFENCED, around.unfenced().stream());
     }
     NodeName target = Claim.spelling(order.target());
-    // A DC without a status looks for the resource only on these nodes.
+    // A DC without a status probes only the nodes on which the resource may arrive.
     if (call.is(Task.MIGRATE_TO)
         && around.allowed().nodes().contains(target)
         && !around.allowed().mayArrive(call.resource(), target)) {
       return refusal(call, Cause.TARGET, Stream.of(target));
     }
     Set<NodeName> ends = ends(order);
-    // Only the end of a machine would end its claim in its own guest.
+    // Keep a virtual machine out of its own guest node: only its own end would end that claim.
     Set<NodeName> inside =
         Sets.filter(ends, node -> call.resource().equals(around.allowed().machines().get(node)));
     if (!inside.isEmpty()) {
@@ -137,7 +137,7 @@ final class Guard {
         : Optional.empty();
   }
 
-  /** A migrating instance of a clone has two claims. A right plan may have to wait for one. */
+  /** Whether a refusal is normal: a migrating clone instance has two claims, so a plan may wait. */
   boolean excuses(RefusedOrder refused, LedgerEntry.Call call) {
     return refused.cause() == Cause.INSTANCES
         && around.allowed().of(call.resource()).instances() > 1
@@ -145,7 +145,7 @@ final class Guard {
   }
 
   /**
-   * A guest can be up before the start of its machine has ended, and so before it can have claims.
+   * Whether the guest's virtual machine is still starting. The guest may be up, but has no claims.
    */
   private boolean isBooting(NodeName guest) {
     String machine = around.allowed().machines().get(guest);
@@ -163,7 +163,7 @@ final class Guard {
         .isPresent();
   }
 
-  /** The claims of all instances of a resource, with those that its open activations will make. */
+  /** The claims of all instances of a resource, plus the claims that open activations will make. */
   private Stream<Claim> held(LedgerEntry.Call call) {
     Stream<Claim> coming =
         entriesOf(call)

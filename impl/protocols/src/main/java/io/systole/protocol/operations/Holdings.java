@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The claims of a ledger, and the rules by which they begin and end. An open activation counts as a
- * claim too ({@link Guard}), and becomes one when it ends.
+ * The claims of a ledger, and the rules by which claims begin and end. An open activation counts as
+ * a claim too ({@link Guard}), and becomes a real claim when the operation ends.
  *
  * <p>Spec: ClaimRules.
  */
@@ -23,7 +23,7 @@ public record Holdings(Claims claims, Surroundings around) {
 
   public static final Holdings NONE = new Holdings(Claims.NONE, Surroundings.NONE);
 
-  /** A fencing that an earlier DC has ordered may still be under way, or may have failed. */
+  /** A new DC's claims. An earlier DC's fencing may still be under way, or may have failed. */
   static Holdings inherited(LedgerEvent.ClaimsInherited inherited) {
     Claims claims = Claims.of(inherited.recorded());
     for (Claim claim : inherited.recorded()) {
@@ -32,7 +32,7 @@ public record Holdings(Claims claims, Surroundings around) {
       }
     }
     Holdings all = new Holdings(claims, inherited.around());
-    // The claims in a guest need that of its machine.
+    // Guest nodes come last: their claims need the claim of their virtual machine.
     for (boolean inGuests : List.of(false, true)) {
       for (Claim claim : inherited.found()) {
         if (inherited.around().allowed().machines().containsKey(claim.node()) == inGuests) {
@@ -44,8 +44,8 @@ public record Holdings(Claims claims, Surroundings around) {
   }
 
   /**
-   * A node that was removed from the configuration counts as confirmed off. A connected remote node
-   * has reported its claims.
+   * Applies new surroundings. A node that was removed from the configuration counts as confirmed
+   * off. A connected remote node has reported its claims, so its wildcard claim ends.
    */
   Holdings amid(Surroundings next) {
     Holdings all = new Holdings(claims, next);
@@ -67,7 +67,7 @@ public record Holdings(Claims claims, Surroundings around) {
         activation.details().digest());
   }
 
-  /** An order that was sent has ended. A history may be erased, so any ending leaves a claim. */
+  /** The claims after a sent order's end. Any ending leaves a claim, as histories get erased. */
   Holdings after(LedgerEntry intent, Ending ending) {
     LedgerEntry.Call call = intent.call();
     if (!call.isClaimed()) {
@@ -77,7 +77,7 @@ public record Holdings(Claims claims, Surroundings around) {
     Holdings next = call.activates() ? raised(madeBy(intent)) : this;
     Optional<Claim> made = next.claims.get(call.resource(), intent.target());
     if (made.isPresent() && call.is(Task.MIGRATE_TO)) {
-      // A host reports a failure as well when it has only lost the connection.
+      // The host of a remote node also reports a failure when it has only lost the connection.
       boolean relayed = !call.node().equals(call.performer());
       return next.with(
           ending == Ending.UNKNOWN || (relayed && ending == Ending.FAILED)
@@ -90,7 +90,7 @@ public record Holdings(Claims claims, Surroundings around) {
         .orElse(next);
   }
 
-  /** A history has changed, but not by an exact result of an open entry. That ends no claim. */
+  /** The claims after a history change that is no exact result of an open entry. No claim ends. */
   Holdings seen(Sighting sighting) {
     return sighting
         .role()
@@ -100,8 +100,8 @@ public record Holdings(Claims claims, Surroundings around) {
   }
 
   /**
-   * An open entry has an exact result. {@link Guard} has let it begin only after all activations
-   * for its node, and the executor only after all earlier calls there.
+   * The claims after an exact result of an open entry. {@link Guard} has admitted the entry only
+   * after all activations for its node, and the executor has run it after all earlier calls there.
    */
   Holdings answered(Sighting sighting) {
     String resource = sighting.resource();
@@ -117,7 +117,7 @@ public record Holdings(Claims claims, Surroundings around) {
         .orElse(next);
   }
 
-  /** A clone that was unique has left claims with numbers. Its operations have none any more. */
+  /** Drops the numbered claims of a clone that was unique and is anonymous now. */
   private Holdings withoutRenamed(Sighting sighting) {
     if (!around.allowed().of(sighting.resource()).anonymous()) {
       return this;
@@ -130,7 +130,7 @@ public record Holdings(Claims claims, Surroundings around) {
   }
 
   /**
-   * The DC has ordered a fencing.
+   * The claims after the DC has requested a fencing.
    *
    * @param again whether the node is recorded as fenced, so that no older fencing is under way
    */
@@ -144,7 +144,7 @@ public record Holdings(Claims claims, Surroundings around) {
     return next;
   }
 
-  /** The node may have booted since, and have accepted a migration. */
+  /** Ends a fenced node's claims, except for migrations that may have arrived after its boot. */
   Holdings fenced(NodeName node) {
     Holdings next = new Holdings(claims, around.fenced(Claim.spelling(node)));
     for (Claim claim : claims.on(node)) {
@@ -159,7 +159,7 @@ public record Holdings(Claims claims, Surroundings around) {
     return claims.get(sighting.resource(), sighting.node()).filter(sighting::refutes).isPresent();
   }
 
-  /** A guest runs nothing unless its machine may run, and it never runs that machine. */
+  /** Adds or raises a claim. A guest runs nothing unless its VM may run, and never that VM. */
   private Holdings raised(Claim claim) {
     String machine = around.allowed().machines().get(claim.node());
     if (machine != null
@@ -190,7 +190,7 @@ public record Holdings(Claims claims, Surroundings around) {
     return new Holdings(rest, around).silenced(node, rest.stream());
   }
 
-  /** The migrations from a node that have made these claims have ended. */
+  /** Marks as ended the migrations from {@code source} that have made any of these claims. */
   private Holdings silenced(NodeName source, Stream<Claim> among) {
     Optional<NodeName> sender = Optional.of(Claim.spelling(source));
     Holdings next = this;

@@ -4,14 +4,14 @@ import java.util.Optional;
 
 /**
  * An operation that an earlier round has begun, as the histories show it. Each member has written
- * its executor's history under the new epoch, so an order that is not there never begins.
+ * its executor's history under the new epoch, so an order that no history has will never begin.
  *
  * @param succeeded the result, if the CIB has one
  * @param reported whether the operation's performer is a member of the new round
  * @param connected whether the performer is the operation's node, or is still connected to that
  *     node
  * @param running whether the history has the operation as pending
- * @param migration whether it is a {@code migrate_to}
+ * @param migration whether the operation is a {@code migrate_to}
  * @param active whether the history shows the resource as active on the node
  */
 public record InheritedOperation(
@@ -22,7 +22,7 @@ public record InheritedOperation(
     boolean migration,
     boolean active) {
 
-  /** Empty if the operation may still run. An executor that has lost its memory proves nothing. */
+  /** The ending, or empty if it may still run. An executor that lost its memory proves nothing. */
   Optional<Ending> ending() {
     if (succeeded.isPresent() || !reported) {
       return succeeded.map(success -> success ? Ending.SUCCEEDED : Ending.FAILED);

@@ -108,7 +108,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   private static Step<LedgerState, LedgerEffect> seen(
       LedgerState state, LedgerEvent.ResourceSeen seen) {
     Sighting sighting = seen.sighting();
-    // That role still counts against a start, so a foreign migration may go on.
+    // A migration that another DC began may go on: the role LEFT still blocks a start.
     boolean hasLeft = sighting.role().equals(Optional.of(Claim.Role.LEFT));
     boolean answers =
         seen.key()
@@ -139,7 +139,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         : Step.to(state.with(next));
   }
 
-  /** No plan foresees that. */
+  /** Whether the claim has just become that of a late arrival. No plan foresees that change. */
   private static boolean becameLate(Claim claim, LedgerState before) {
     return claim.arrival() == Claim.Arrival.LATE
         && !before
@@ -159,7 +159,8 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   }
 
   /**
-   * One write is under way at a time. The orders that come meanwhile share the next one.
+   * Admits waiting orders. One write is under way at a time; orders that arrive meanwhile share the
+   * next write.
    *
    * <p>Spec: LedgerNode!DispatchDue.
    */
@@ -186,7 +187,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return draft.step();
   }
 
-  /** The waiting orders that have a place, by turn. Those that the claims forbid go on waiting. */
+  /** The waiting orders that fit the limits, by turn. Orders that claims forbid keep waiting. */
   private static List<WaitingOrders.Turn> admitted(
       LedgerState state, ActionLimits limits, List<RefusedOrder> refused) {
     List<WaitingOrders.Turn> admitted = new ArrayList<>();
@@ -242,8 +243,8 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   }
 
   /**
-   * An operation that the node has run for a remote node may go on there, and a migration may have
-   * reached its target. Each other operation has ended with the node.
+   * Ends a fenced node's entries. An operation that the node ran for a remote node may go on there,
+   * and a migration may have reached its target. All other operations have ended with the node.
    *
    * <p>Spec: LedgerNode!NodeFenced.
    */

@@ -9,24 +9,24 @@ import io.systole.kernel.NodeName;
 
 /** The commands of the ledger. */
 public sealed interface LedgerEffect {
-  /** Make these the entries in the CIB; {@link LedgerEvent.LedgerWritten} follows. */
+  /** Replace the ledger's entries in the CIB; {@link LedgerEvent.LedgerWritten} follows. */
   record WriteLedger(ImmutableList<LedgerEntry> entries, ClaimSection.Update claims)
       implements LedgerEffect {}
 
   /** Log that an order of the plan is refused. */
   record ReportRefusal(RefusedOrder order) implements LedgerEffect {}
 
-  /** Plan anew: the plan takes a node for empty on which a claim stays. */
+  /** Plan again: a claim remains on a node that the plan assumes to be empty. */
   record ReportOpenClaim() implements LedgerEffect {}
 
-  /** Send the order to its performer. */
+  /** Send the order to its performer: the node whose executor runs the operation. */
   record SendOrder(LedgerEntry intent) implements LedgerEffect {}
 
   record StartDeadline(LedgerEntry intent) implements LedgerEffect {}
 
   record CancelDeadline(TransitionKey key) implements LedgerEffect {}
 
-  /** Have the executor of this node report what it runs, under a new epoch. */
+  /** Have the performer's executor report its running operations, under a new epoch. */
   record AskExecutor(NodeName performer) implements LedgerEffect {}
 
   /** Pass the end of an operation on to the plan. */

@@ -23,27 +23,27 @@ public sealed interface LedgerEvent {
    * The claims that go with {@link LedgerOpened}.
    *
    * @param recorded the claims in the CIB
-   * @param found those that follow from the histories
+   * @param found the claims that follow from the histories
    * @param refusals how many orders earlier DCs have refused
    */
   record ClaimsInherited(
       ImmutableList<Claim> recorded, ImmutableList<Claim> found, Surroundings around, long refusals)
       implements LedgerEvent {}
 
-  /** A plan begins. */
+  /** A plan begins, with the current facts by which claims are judged. */
   record SurroundingsRead(Surroundings around) implements LedgerEvent {}
 
   /**
    * A history has changed.
    *
-   * @param key of the order whose result has changed it
+   * @param key the key of the order whose result has changed the history
    */
   record ResourceSeen(Sighting sighting, Optional<TransitionKey> key) implements LedgerEvent {}
 
   /**
    * The DC asks for the fencing of a node.
    *
-   * @param again whether the node is recorded as down, and no fencing of it is under way
+   * @param again whether the node is recorded as down, and is not being fenced
    */
   record FencingOrdered(NodeName node, boolean again) implements LedgerEvent {}
 
@@ -69,10 +69,10 @@ public sealed interface LedgerEvent {
   /** A result or the report of an executor has arrived. */
   record OperationEnded(TransitionKey key, Ending ending) implements LedgerEvent {}
 
-  /** A node was fenced, or counts as down for another reason. That ends entries, but no claim. */
+  /** A node was fenced, or counts as down for another reason. Its entries end, but no claim. */
   record NodeFenced(NodeName node) implements LedgerEvent {}
 
-  /** All that had to follow an ended operation is done. */
+  /** All steps that had to follow an ended operation are done, so its entry is removed. */
   record EntryReleased(TransitionKey key) implements LedgerEvent {}
 
   /** An operation has no result after its timeout. */

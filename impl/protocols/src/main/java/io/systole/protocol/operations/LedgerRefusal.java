@@ -2,15 +2,15 @@ package io.systole.protocol.operations;
 
 import io.systole.kernel.Refusal;
 
-/** Why the ledger does not take an event. */
+/** Why the ledger refuses an event. */
 public enum LedgerRefusal implements Refusal {
-  /** No DC has opened it here. */
+  /** This node has not opened the ledger as the DC. */
   CLOSED,
-  /** It is open already. */
+  /** The ledger is already open. */
   ALREADY_OPEN,
   /** No write is under way. */
   NOT_WRITING,
-  /** No order with this key was sent, or it has ended. */
+  /** No order with this key was sent, or the order has ended. */
   NOT_UNDER_WAY,
   /** No entry with this key has ended. */
   NOT_ENDED,

@@ -18,12 +18,12 @@ import org.pcollections.TreePMap;
  *
  * @param open whether this node is the DC and has taken the ledger over
  * @param entries the admitted operations, until they end or are released
- * @param foreign the entries that only an executor has reported. This ledger does not know what ran
- *     beside them, so their results end no claim
- * @param waiting the orders that the present plan wants and that are not admitted yet
+ * @param foreign the entries that only an executor has reported. The ledger does not know which
+ *     operations overlapped them, so their results end no claim
+ * @param waiting the orders that the current plan wants and that are not admitted yet
  * @param holdings the claims
  * @param refusals the waiting orders that the claims forbid
- * @param writes how far all that is in the CIB
+ * @param writes the state of the ledger's copy in the CIB
  * @param settledFor the limits of the last dispatch, if nothing has changed since
  */
 public record LedgerState(
@@ -50,8 +50,8 @@ public record LedgerState(
   /**
    * The refused orders.
    *
-   * @param orders those of the last dispatch
-   * @param count how many were refused since the cluster has started
+   * @param orders the orders that the last dispatch has refused
+   * @param count how many orders were refused since the cluster has started
    */
   public record Refusals(ImmutableList<RefusedOrder> orders, long count) {}
 
@@ -59,10 +59,10 @@ public record LedgerState(
    * The copy of the ledger in the CIB.
    *
    * @param last the entries of the last write
-   * @param claims its claims
-   * @param refused its refused orders
-   * @param underWay whether that write is not confirmed yet
-   * @param unsent the entries whose orders wait for that confirmation
+   * @param claims the claims of the last write
+   * @param refused the refused orders of the last write
+   * @param underWay whether the last write is not confirmed yet
+   * @param unsent the entries whose orders wait for the confirmation of the last write
    */
   public record Writes(
       ImmutableList<LedgerEntry> last,
@@ -108,7 +108,7 @@ public record LedgerState(
     return !holdings.claims().on(node).isEmpty();
   }
 
-  /** Whether the node has a claim, or an operation that may give it one. */
+  /** Whether the node has a claim, or an operation that may create a claim. */
   public boolean mayHold(NodeName node) {
     return hasClaimsOn(node)
         || entries.values().stream()

@@ -9,9 +9,9 @@ import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import java.util.Collection;
 
-/** Counts the places that open operations take, during one dispatch. */
+/** Counts the open operations against the limits of nodes and cluster, during one dispatch. */
 final class Occupancy {
-  /** The most open operations of one lane in the cluster. It bounds the ledger and the queues. */
+  /** The most open operations of one lane in the cluster. This bounds the ledger and the queues. */
   static final int MAX_PER_LANE = 512;
 
   /** The most open operations of one lane on a node, where no option sets a limit. */
@@ -23,13 +23,13 @@ final class Occupancy {
   private final Multiset<NodeName> migrating = LinkedHashMultiset.create();
   private final SetMultimap<NodeName, String> busy = LinkedHashMultimap.create();
 
-  /** Operations compete for places only within their lane. */
+  /** A class of operations. Only operations of the same lane compete for a node's limit. */
   private enum Lane {
-    /** Limited by {@code node-action-limit}. */
+    /** Ordinary operations, which {@code node-action-limit} limits. */
     WORK,
-    /** Probes, where the executor limits them. */
+    /** Probes on a node whose executor limits probes by itself. */
     PROBE,
-    /** The attempts to reach a remote node. They must not hold up the host's own resources. */
+    /** Attempts to connect to a remote node, which must not delay the host's own resources. */
     CONNECTION,
     /** Recurring operations, and orders that run no agent. */
     UPKEEP
@@ -46,7 +46,7 @@ final class Occupancy {
     }
   }
 
-  /** The operations of a lost node take no place that another node could use. */
+  /** Counts an operation. A lost node's operations do not count against the limits. */
   void take(LedgerEntry.Call call) {
     if (call.hasEffect()) {
       busy.put(call.node(), call.resource());
@@ -59,7 +59,7 @@ final class Occupancy {
     }
   }
 
-  /** Whether it would only wait in the executor, behind another operation of its resource. */
+  /** Whether the call would only wait in the executor, behind an operation of its resource. */
   boolean isBusy(LedgerEntry.Call call) {
     return call.hasEffect() && busy.containsEntry(call.node(), call.resource());
   }

@@ -8,9 +8,9 @@ import io.systole.xml.Element;
 /**
  * An order of the DC on its way to an executor.
  *
- * @param to the member whose executor runs it
- * @param recorded whether its result is an entry of the history
- * @param operation the graph's {@code <rsc_op>}, which this package only carries
+ * @param to the member whose executor runs the operation
+ * @param recorded whether the result becomes an entry of the history
+ * @param operation the graph's {@code <rsc_op>}, which this package passes on unread
  */
 public record Order(
     Epoch epoch,
@@ -21,10 +21,10 @@ public record Order(
     boolean recorded,
     Element operation) {
 
-  /** Results of one kind may share a change of the CIB. */
+  /** The kind of an order. Results of one kind may share a change of the CIB. */
   public enum Kind {
     OPERATION,
-    /** Also any order of a DC without a ledger, because it keeps no place taken. */
+    /** A probe, or any order of a DC without a ledger: neither counts against the DC's limits. */
     PROBE,
     MONITOR
   }
@@ -32,7 +32,7 @@ public record Order(
   /** Whether the history shows the operation as pending while it runs. */
   public enum Display {
     NEVER,
-    /** The DC has not counted it, so it may wait in the executor. */
+    /** Only if the executor has capacity: the DC has not counted the order, so it may wait. */
     IF_PLACE_IS_FREE,
     ALWAYS
   }

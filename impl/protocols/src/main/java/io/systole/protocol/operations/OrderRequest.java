@@ -3,10 +3,10 @@ package io.systole.protocol.operations;
 import io.systole.cib.history.LedgerEntry;
 
 /**
- * An operation that the present plan wants now.
+ * An operation that the current plan wants now.
  *
- * @param intent its entry, once it is admitted
- * @param urgent whether it waits for no free place
- * @param priority greater is admitted first
+ * @param intent the ledger entry that the operation gets when it is admitted
+ * @param urgent whether the operation may exceed the configured limits
+ * @param priority the rank for admission; the greatest is admitted first
  */
 public record OrderRequest(LedgerEntry intent, boolean urgent, int priority) {}

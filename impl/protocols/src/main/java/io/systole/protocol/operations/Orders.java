@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Takes an order from the ledger to an executor, and its end back.
+ * Carries an order from the ledger to an executor, and the order's result back.
  *
  * <p>A member shows a slow operation as pending in its history, where agents and Pacemaker's tools
- * look for it ({@code record-pending}). The DC does not rely on these entries: it has the ledger.
+ * look for it ({@code record-pending}). The DC relies on the ledger, not on pending entries.
  *
  * <p>Spec: {@code OrdersNode}.
  */
@@ -27,7 +27,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
   private final NodeName self;
   private final int places;
 
-  /** The orders of a node whose executor runs {@code places} operations at once. */
+  /** Creates the machine for a node whose executor runs {@code places} operations at once. */
   public Orders(NodeName self, int places) {
     this.self = self;
     this.places = places;
@@ -82,10 +82,10 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
   }
 
   /**
-   * Lets the members confirm the order of a migration, one after the other. A change of the status
-   * is accepted when the DC's own replica has it, so a DC that is just being cut off could begin a
-   * migration of which the next DC has no entry. No executor would report its arrival. Messages
-   * arrive in one order, so a member that receives the request has the entry.
+   * Sends an order, or first has the members confirm a migration, one by one. A status change is
+   * accepted once the DC's own replica has it. So a DC that is being cut off could begin a
+   * migration unknown to the next DC, and no executor would report its arrival. Messages are
+   * totally ordered, so a member that receives the request also has the ledger entry.
    */
   private static OrdersEffect onward(Order order, Optional<NodeName> witness) {
     return witness
@@ -114,7 +114,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     }
   }
 
-  /** While there is no executor, the order waits. */
+  /** Accepts an order. While the executor is not connected, the order waits. */
   private void ordered(Draft<OrdersState, OrdersEffect> draft, OrdersEvent.Ordered ordered) {
     Order order = ordered.order();
     Optional<OrdersRefusal> objection =
@@ -138,7 +138,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     }
   }
 
-  /** Why this node does not obey a message; empty if it does. */
+  /** Why this node refuses a message; empty if the node obeys. */
   private Optional<OrdersRefusal> objection(
       NodeName sender, Epoch epoch, NodeName to, Authority authority) {
     if (!to.equals(self)) {
@@ -190,7 +190,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     }
   }
 
-  /** Only the expected result of an order may wait for further ones. */
+  /** Writes a result. Only an order's expected result may wait to be batched with others. */
   private static void writeResult(
       Draft<OrdersState, OrdersEffect> draft,
       OrdersEvent.Executed executed,
@@ -204,7 +204,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     draft.emit(new OrdersEffect.WriteResult(key, order, shown, further, executed.result()));
   }
 
-  /** An operation that is shown as pending is a slow one. */
+  /** Counts the quick orders of a kind. An operation that is shown as pending counts as slow. */
   private static FurtherResults further(OrdersState state, Order.Kind kind) {
     int coming = 0;
     for (Order other : state.outstanding().values()) {
@@ -215,7 +215,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     return new FurtherResults(kind, coming, !state.outstanding().isEmpty());
   }
 
-  /** A refusal is a result too, so that the DC need not wait in vain. */
+  /** Reports a refusal as a result, so that the DC does not wait in vain. */
   private static void executeRefused(
       Draft<OrdersState, OrdersEffect> draft, Order order, OrdersEvent.ExecuteRefused refused) {
     finishWithoutResult(draft, order.key());
@@ -251,7 +251,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     if (arrived.executor()) {
       open.values().forEach(order -> draft.emit(new OrdersEffect.Pass(order)));
     }
-    // A restarted executor drops the orders of earlier epochs before anybody listens.
+    // A restarted executor drops the orders of earlier epochs before a controller is connected.
     if (!forRound && !open.keySet().containsAll(arrived.keys().missing())) {
       draft.emit(new OrdersEffect.RefuseRound());
     }

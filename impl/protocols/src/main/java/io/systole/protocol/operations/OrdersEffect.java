@@ -11,7 +11,7 @@ public sealed interface OrdersEffect {
 
   record SendOrder(Order order) implements OrdersEffect {}
 
-  /** Send an order to its witness, or back from there. */
+  /** Send an order to the member that has to confirm it, or from that member back to the DC. */
   record SendToWitness(NodeName witness, Order order) implements OrdersEffect {}
 
   /** An operation of this DC's ledger has ended. */
@@ -28,10 +28,10 @@ public sealed interface OrdersEffect {
 
   record AskHistory() implements OrdersEffect {}
 
-  /** Only a new round proves to the DC that an order will never end. */
+  /** Ask for a new round: only a round proves to the DC that an order will never end. */
   record RefuseRound() implements OrdersEffect {}
 
-  /** Nothing runs on this node any more, and the DC expects it to go. */
+  /** Leave the cluster: nothing runs on this node any more, and the DC expects it to leave. */
   record Leave() implements OrdersEffect {}
 
   record StartPendingTimer(TransitionKey key) implements OrdersEffect {}
@@ -48,8 +48,8 @@ public sealed interface OrdersEffect {
   /**
    * Write the entries of a result.
    *
-   * @param shown whether a pending entry goes with it
-   * @param further present if the result may wait for further ones
+   * @param shown whether the history has a pending entry that must be removed
+   * @param further the results that may follow; present only if this result may wait for them
    */
   record WriteResult(
       TransitionKey key,
@@ -59,7 +59,7 @@ public sealed interface OrdersEffect {
       Element result)
       implements Write {}
 
-  /** In the CIB, the end of a notification also reaches a later DC. */
+  /** Write the end of a notification into the CIB, where a later DC also sees it. */
   record WriteNotification(TransitionKey key, Element result) implements Write {}
 
   /** Write a failure, so that the scheduler knows that the operation can't run there. */

@@ -15,15 +15,15 @@ public sealed interface OrdersEvent {
   /**
    * The ledger has recorded an order.
    *
-   * @param next the first member that has to confirm it
+   * @param next the first member that has to confirm the order
    */
   record OrderRecorded(Order order, Optional<NodeName> next) implements OrdersEvent {}
 
   /**
-   * A witness has sent an order back.
+   * A witness has confirmed an order.
    *
-   * @param underWay whether the ledger still has it
-   * @param next the member that has to confirm it now
+   * @param underWay whether the ledger still has the order
+   * @param next the next member that has to confirm the order
    */
   record WitnessAnswered(Order order, Epoch seen, boolean underWay, Optional<NodeName> next)
       implements OrdersEvent {}
@@ -31,12 +31,12 @@ public sealed interface OrdersEvent {
   /**
    * A member reports the end of an order that leaves no entry in the CIB.
    *
-   * @param notification whether it is one. Its failure changes nothing
+   * @param notification whether the order is a notification, whose failure changes nothing
    */
   record EndReported(TransitionKey key, boolean underWay, boolean expected, boolean notification)
       implements OrdersEvent {}
 
-  /** A new round has the entry of an earlier one. */
+  /** A new round has taken over a ledger entry of an earlier round. */
   record EntryInherited(TransitionKey key, InheritedOperation inherited) implements OrdersEvent {}
 
   // On a member.
@@ -50,7 +50,7 @@ public sealed interface OrdersEvent {
   record ShutdownOrdered(NodeName sender, Epoch epoch, NodeName to, Authority authority)
       implements OrdersEvent {}
 
-  /** An order has run long enough to be shown. */
+  /** An order has run long enough to be shown as pending. */
   record PendingDue(TransitionKey key) implements OrdersEvent {}
 
   /**
@@ -73,7 +73,7 @@ public sealed interface OrdersEvent {
 
   record ExecuteRefused(TransitionKey key, Epoch seen, String reason) implements OrdersEvent {}
 
-  /** An order of a later plan has reached a new executor first. */
+  /** An order is outdated: an order of a later plan has reached a restarted executor first. */
   record OrderOutdated(TransitionKey key) implements OrdersEvent {}
 
   record OperationCancelled(TransitionKey key) implements OrdersEvent {}

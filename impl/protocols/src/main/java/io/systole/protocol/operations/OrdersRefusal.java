@@ -6,15 +6,15 @@ import io.systole.kernel.Refusal;
 public enum OrdersRefusal implements Refusal {
   /** The message is for another node. */
   NOT_ADDRESSED,
-  /** The epoch is less than one that this node has seen. */
+  /** The message's epoch is older than an epoch that this node has seen. */
   OLD_EPOCH,
   /** Only the coordinator of the epoch may send this message. */
   NOT_FROM_DC,
-  /** This node has not confirmed in the round of the order. */
+  /** This node has not confirmed its join in the round of the order. */
   NOT_CONFIRMED,
-  /** The answer is about an order that is over. */
+  /** The answer is about an order that has already ended. */
   NOT_ASKED,
-  /** The order has ended, or is shown already. */
+  /** The order has ended, or is already shown as pending. */
   TIMER_OVER,
   /** The operation may still run. */
   MAY_STILL_RUN

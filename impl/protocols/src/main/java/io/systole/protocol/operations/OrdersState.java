@@ -10,9 +10,9 @@ import java.util.Optional;
 /**
  * The orders that this node has received.
  *
- * @param outstanding those that have not ended on this node's executor
- * @param shown those that this node's history shows as pending
- * @param historyFor the round for whose confirmation the executor's history is awaited
+ * @param outstanding the orders that have not ended on this node's executor
+ * @param shown the orders that this node's history shows as pending
+ * @param historyFor the round whose confirmation waits for the executor's history
  */
 public record OrdersState(
     ImmutableSortedMap<TransitionKey, Order> outstanding,

@@ -9,7 +9,7 @@ import io.systole.kernel.SortedCollections;
  * The facts by which claims are judged. They come from the configuration and from the round, never
  * from a plan. Names of nodes are in lower case.
  *
- * @param present the members and connected remote nodes whose fencing has not been ordered
+ * @param present the members and connected remote nodes whose fencing has not been requested
  * @param unfenced the lost cluster nodes. Another DC may have given them orders, so each counts as
  *     a holder of every resource
  */
@@ -21,7 +21,7 @@ public record Surroundings(
   static final Surroundings NONE =
       new Surroundings(Allowances.NONE, ImmutableSortedSet.of(), ImmutableSortedSet.of());
 
-  /** False for an absent node, if the administrator lets the resource start without a fencing. */
+  /** Whether a claim counts. On an absent node it counts only if the resource needs fencing. */
   boolean counts(String resource, NodeName node) {
     return allowed.of(resource).needsFencing() || present.contains(node);
   }

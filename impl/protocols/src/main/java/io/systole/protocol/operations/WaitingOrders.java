@@ -8,16 +8,16 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The orders that wait for a place. Orders that need the same places share a queue, so a dispatch
+ * The orders that wait for admission. Orders under the same limits share a queue, so a dispatch
  * looks only at the heads of the queues, however many orders wait.
  *
- * @param queues by what their orders need; each has its orders by turn
- * @param arrivals how many orders the present plan has requested
+ * @param queues the sorted queues, by a key made of the facts that the limits depend on
+ * @param arrivals how many orders the current plan has requested
  */
 public record WaitingOrders(TreePMap<String, TreePSet<Turn>> queues, int arrivals) {
   static final WaitingOrders NONE = new WaitingOrders(TreePMap.empty(), 0);
 
-  /** An order with its place in line: urgent ones first, probes last, then by priority and age. */
+  /** A waiting order. Urgent orders sort first and probes last; then priority and age decide. */
   public record Turn(OrderRequest request, int arrival) implements Comparable<Turn> {
     @Override
     public int compareTo(Turn other) {
@@ -33,7 +33,7 @@ public record WaitingOrders(TreePMap<String, TreePSet<Turn>> queues, int arrival
       return request.intent().call();
     }
 
-    /** Has all that {@link Occupancy#hasPlaceFor} reads. */
+    /** The key of the order's queue: all facts that {@link Occupancy#hasPlaceFor} reads. */
     private String queue() {
       LedgerEntry.Call call = call();
       return String.join(

@@ -1,4 +1,4 @@
-/** The ledger of operations: the DC's record of what has begun. Spec: {@code spec/recovery}. */
+/** The DC's ledger of operations that have begun, and their orders. Spec: {@code spec/recovery}. */
 @NullMarked
 package io.systole.protocol.operations;
 

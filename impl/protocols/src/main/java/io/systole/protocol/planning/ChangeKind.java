@@ -14,7 +14,7 @@ public enum ChangeKind {
     return switch (this) {
       case REMOTE_CONNECTION, TICKET, HISTORY_REMOVAL -> PlanDemand.Level.REFUTED;
       case CONFIGURATION, ATTRIBUTES -> PlanDemand.Level.OUTDATED;
-      // The next plan connects the node again, and would keep its resources waiting for that.
+      // The next plan would reconnect the node, and make its resources wait for the connection.
       case ATTRIBUTES_OF_DISCONNECTED_NODE -> PlanDemand.Level.INCOMPLETE;
     };
   }

@@ -35,7 +35,7 @@ final class DeviceRetries {
       return;
     }
     if (due.running()) {
-      // Without its failures the device could move away from a node on which it works.
+      // The device runs: clearing its failures could move it away from the node where it works.
       pause(draft, due.device(), due.facts());
       return;
     }

@@ -27,7 +27,7 @@ final class FailureCounter {
     }
     NodeName node = failure.node();
     FailCountKey key = failure.failCount();
-    // The date goes first. Beside an earlier failure's date, the new count could expire at once.
+    // Write the time first. With an earlier failure's time, the new count could expire at once.
     if (failure.at().isPresent()) {
       draft.emit(new PlannerEffect.UpdateAttribute(node, key.timeAttribute(), failure.at()));
     }
@@ -38,7 +38,7 @@ final class FailureCounter {
     }
   }
 
-  /** Whether no DC has counted the failure: the last counted one has another date. */
+  /** Whether no DC has counted the failure: the last counted failure has another time. */
   static boolean isNew(OperationResult failure, ResultFacts facts) {
     Optional<Long> at = failure.at().map(Longs::tryParse);
     return at.isPresent()

@@ -8,9 +8,9 @@ import java.util.Optional;
 /**
  * The result of an operation, as the CIB has it.
  *
- * @param operation its name, which is part of the name of its fail count
- * @param at when it ended, in seconds since 1970; empty if that is not known
- * @param deviceStart whether it is the start of a fence device
+ * @param operation the operation's name, which is part of the name of its fail count
+ * @param at when the operation ended, in seconds since 1970; empty if unknown
+ * @param deviceStart whether the operation is the start of a fence device
  * @param promotedWithoutScore whether the agent reported the promoted role, and the node has no
  *     promotion score for the resource
  */

@@ -5,13 +5,13 @@ import com.google.common.collect.Comparators;
 /**
  * Whether and why the DC needs a new plan.
  *
- * @param reason in words; empty for {@link Level#NONE}
- * @param changes how many changes have come since a plan has last been able to send orders
- * @param delay how far {@code transition-delay} has run
+ * @param reason the reason as text; empty for {@link Level#NONE}
+ * @param changes how many changes have arrived since a plan was last able to send orders
+ * @param delay the state of the {@code transition-delay} timer
  */
 public record PlanDemand(Level level, String reason, int changes, Delay delay) {
   /**
-   * After so many changes in a row, one plan sends its first orders although it is outdated.
+   * After this many changes in a row, a plan sends its first orders although it is outdated.
    * Otherwise an attribute that changes faster than the scheduler plans would stop the cluster.
    */
   static final int MAX_CHANGES = 6;
@@ -21,11 +21,11 @@ public record PlanDemand(Level level, String reason, int changes, Delay delay) {
   /** The state of the last plan, from good to bad. */
   public enum Level {
     NONE,
-    /** It is right. Another one has to follow when its own actions have ended. */
+    /** The plan is right, but another plan has to follow when its actions have ended. */
     INCOMPLETE,
-    /** The configuration or an attribute has changed. It is still safe. */
+    /** The configuration or an attribute has changed, but the plan is still safe. */
     OUTDATED,
-    /** A result, a ticket or a node is not as it assumes. None of its actions may begin. */
+    /** A result, a ticket or a node contradicts the plan. None of the plan's actions may begin. */
     REFUTED
   }
 
@@ -44,7 +44,7 @@ public record PlanDemand(Level level, String reason, int changes, Delay delay) {
     return changes >= MAX_CHANGES;
   }
 
-  /** Whether the last plan may not go on. */
+  /** Whether the last plan has to stop. */
   boolean endsPlan() {
     return level == Level.REFUTED || (level == Level.OUTDATED && !isStarved());
   }
@@ -54,7 +54,7 @@ public record PlanDemand(Level level, String reason, int changes, Delay delay) {
         Comparators.max(level, atLeast), why, atLeast == Level.REFUTED ? 0 : changes, delay);
   }
 
-  /** The scheduler is asked. */
+  /** The demand after the scheduler was asked. */
   PlanDemand met() {
     return new PlanDemand(Level.NONE, "", changes, delay);
   }

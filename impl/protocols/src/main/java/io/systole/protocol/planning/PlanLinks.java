@@ -7,9 +7,9 @@ import org.pcollections.TreePSet;
 /**
  * The actions of the running plan that have no order of their own.
  *
- * @param awaited those that wait for the operations of earlier plans, by the keys of these
+ * @param awaited the actions that wait for operations of earlier plans, by the operation's key
  * @param waiting the values of {@code awaited}
- * @param stalled those that can't end in this plan. The others go on beside them
+ * @param stalled the actions that can't end in this plan. The other actions go on
  */
 public record PlanLinks(
     TreePMap<TransitionKey, Integer> awaited,

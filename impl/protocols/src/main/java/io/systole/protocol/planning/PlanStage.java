@@ -1,10 +1,10 @@
 package io.systole.protocol.planning;
 
-/** How far the DC is from a new CIB to nothing left to do. */
+/** The stage of the DC's planning. */
 public enum PlanStage {
   /** This node is not the DC. */
   OFF,
-  /** The members' states are on their way into the CIB. */
+  /** The members' states are being written into the CIB. */
   SETTLING,
   /** No plan runs. */
   IDLE,

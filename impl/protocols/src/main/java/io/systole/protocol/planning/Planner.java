@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * Decides when the DC asks the scheduler, and how far a plan runs. It also sets the node attributes
  * that follow from results, such as fail counts, because the next plan has to see them.
  *
- * <p>Each event that a plan has not foreseen ends it at once. The operations that have begun are in
- * the ledger, and the next plan takes them over.
+ * <p>An event that a plan has not foreseen ends the plan at once. The operations that have begun
+ * are in the ledger, and the next plan takes them over.
  *
  * <p>Spec: {@code PlanningNode}.
  */
@@ -80,7 +80,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
     draft.emit(new PlannerEffect.CountFailures());
   }
 
-  /** The CIB now has all histories of the round. */
+  /** Opens the ledger, now that the CIB has all histories of the round. */
   private static void caughtUp(Draft<PlannerState, PlannerEffect> draft) {
     if (draft.state().isSettled()) {
       draft.emit(new PlannerEffect.OpenLedger());
@@ -93,7 +93,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
       Draft<PlannerState, PlannerEffect> draft, PlanDemand.Level level, String reason) {
     PlannerState state = draft.state();
     if (level == PlanDemand.Level.OUTDATED) {
-      // A plan must not overtake an attribute that it has to see.
+      // A pending attribute resets the count: even a starved DC must plan with that attribute.
       int changes = state.owed().isEmpty() ? state.demand().changes() + 1 : 0;
       draft.set(state.withDemand(state.demand().withChanges(changes)));
     }
@@ -126,7 +126,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
     }
   }
 
-  /** The scheduler is asked once it can see the value, or after a pause if that never comes. */
+  /** Sets an attribute. Planning waits until the value is visible, or at most for a retry pause. */
   static void setBeforePlanning(
       Draft<PlannerState, PlannerEffect> draft, NodeAttribute attribute, String value) {
     PlannerState state = draft.state();
@@ -137,7 +137,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
     }
   }
 
-  /** Only a starved DC asks before it writes further attributes. */
+  /** Asks the scheduler. Only a starved DC asks before it has written the changed attributes. */
   private static void ask(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AskDue due) {
     PlannerState state = draft.state();
     PlanDemand demand = state.demand();

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** The outputs of {@link Planner}. */
 public sealed interface PlannerEffect {
 
-  /** Count the failures of the time without a DC. */
+  /** Count the failures that have occurred while there was no DC. */
   record CountFailures() implements PlannerEffect {}
 
   record OpenLedger() implements PlannerEffect {}
@@ -28,12 +28,12 @@ public sealed interface PlannerEffect {
     return new UpdateAttribute(node, attribute, Optional.empty());
   }
 
-  /** The pause grows with the failures in a row. */
+  /** Start the pause before a fence device is restarted. It grows with consecutive failures. */
   record StartDeviceRetry(String device, int failures) implements PlannerEffect {}
 
   record AskScheduler(long number) implements PlannerEffect {}
 
-  /** The answer is {@link PlannerEvent.PlanRead} or {@link PlannerEvent.PlanFailed}. */
+  /** Parse a graph; {@link PlannerEvent.PlanRead} or {@link PlannerEvent.PlanFailed} follows. */
   record ReadPlan(long number, Element graph, long nowSeconds) implements PlannerEffect {}
 
   record StartPlan(TransitionGraph graph, long nowSeconds) implements PlannerEffect {}
@@ -41,7 +41,7 @@ public sealed interface PlannerEffect {
   /** End the transition, and withdraw its orders that are not sent. */
   record DropPlan() implements PlannerEffect {}
 
-  /** Let the ledger record a drop at once. */
+  /** Let the ledger record at once that a plan was dropped. */
   record Dispatch() implements PlannerEffect {}
 
   record RequestOrder(OrderRequest request) implements PlannerEffect {}

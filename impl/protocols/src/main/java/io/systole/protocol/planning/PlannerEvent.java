@@ -33,7 +33,7 @@ public sealed interface PlannerEvent {
   /** The CIB has a change that no plan has caused. The label names its node, if it has one. */
   record ChangeSeen(ChangeKind change, String label) implements PlannerEvent {}
 
-  /** A timer requests a new plan, whichever attributes are missing. */
+  /** A retry requests a new plan, even if awaited attributes have not arrived. */
   record RetryDue(String reason) implements PlannerEvent {}
 
   /** The DC sets an attribute that the next plan has to see. */
@@ -43,7 +43,7 @@ public sealed interface PlannerEvent {
 
   record RemoteFenced(NodeName node) implements PlannerEvent {}
 
-  /** An event from which node attributes follow. The DC may have stepped down since it read it. */
+  /** An event from which node attributes follow. It may arrive after the DC has stepped down. */
   sealed interface OfResults extends PlannerEvent {}
 
   /** The CIB has a new result. */
@@ -63,13 +63,13 @@ public sealed interface PlannerEvent {
       String device, ImmutableList<NodeName> failedOn, boolean running, ResultFacts facts)
       implements OfResults {}
 
-  /** The instances of these holds have a score now. No attribute manager sees a permanent one. */
+  /** The held instances have a promotion score now. No attribute manager sees a permanent score. */
   record HoldsScored(ImmutableList<NodeAttribute> holds) implements OfResults {}
 
   // The scheduler.
 
   /**
-   * The DC could ask now.
+   * The DC could ask the scheduler now.
    *
    * @param delayed whether the cluster has a {@code transition-delay}
    * @param early whether the DC has yet to write the attributes that have changed
@@ -96,19 +96,19 @@ public sealed interface PlannerEvent {
   // The running plan.
 
   /**
-   * An operation has all its inputs.
+   * All inputs of an operation are complete.
    *
-   * @param reachable whether its performer is a member, or may return
+   * @param reachable whether the node that would run the operation is a member, or may return
    */
   record OperationDue(int action, OrderRequest request, boolean reachable, Fencing fencing)
       implements PlannerEvent {
 
     /** The fencing of the remote node to which the operation would connect. */
     public enum Fencing {
-      /** There is none, or the CIB has it. */
+      /** There is no fencing, or the CIB already records the fencing. */
       NONE,
       UNDER_WAY,
-      /** It has succeeded, and is not in the CIB yet. */
+      /** The fencing has succeeded, but is not in the CIB yet. */
       UNRECORDED
     }
   }
@@ -116,22 +116,22 @@ public sealed interface PlannerEvent {
   /**
    * An action waits for an operation of an earlier plan.
    *
-   * @param key of that operation, unless it has succeeded while the scheduler planned
+   * @param key the operation's key; empty if the operation succeeded while the scheduler planned
    */
   record AwaitDue(PlannedAction action, Optional<TransitionKey> key) implements PlannerEvent {}
 
   /** No node can run the action. */
   record ActionUnrunnable(int action) implements PlannerEvent {}
 
-  /** An order that changes something is on its way. */
+  /** An order that changes a resource was sent. */
   record OrderSent() implements PlannerEvent {}
 
   /**
    * An operation has ended.
    *
-   * @param label names its resource and node
-   * @param key if the ledger has it under way
-   * @param awaited whether an action of the running plan waits for it
+   * @param label a text that names the resource and the node
+   * @param key the operation's key, if the ledger has the operation under way
+   * @param awaited whether an action of the running plan waits for the operation
    */
   record ResultSeen(String label, Optional<TransitionKey> key, Ending ending, boolean awaited)
       implements PlannerEvent {}
@@ -141,8 +141,8 @@ public sealed interface PlannerEvent {
   /**
    * A fencing or an unfencing has ended.
    *
-   * @param action if the running plan has it
-   * @param reason for a new plan, if none waits for it
+   * @param action the fencing's action in the running plan, if any
+   * @param reason the reason for a new plan, used if no action waits for the fencing
    */
   record FencingEnded(Optional<PlannedAction> action, boolean succeeded, String reason)
       implements PlannerEvent {}
@@ -150,7 +150,7 @@ public sealed interface PlannerEvent {
   /**
    * The state of the running plan after an event.
    *
-   * @param started its actions that have begun and not ended
+   * @param started the actions that have begun and not ended
    * @param writing whether a write of the ledger is under way
    */
   record RunObserved(SortedSet<Integer> started, boolean writing) implements PlannerEvent {}

@@ -4,15 +4,15 @@ import io.systole.kernel.Refusal;
 
 /** Why {@link Planner} did not act on an event. */
 public enum PlannerRefusal implements Refusal {
-  /** This is for the DC of a complete round. */
+  /** Only the DC of a complete round handles the event. */
   NOT_DC,
-  /** The CIB does not have the members' states yet, or had them before. */
+  /** The event comes too early or too late, relative to the writing of the members' states. */
   OTHER_STAGE,
-  /** The answer is to a question that does not matter any more. */
+  /** The scheduler's answer belongs to an outdated request. */
   NOT_ASKED,
   /** A plan runs or is being made, an attribute is missing, or there is no reason to plan. */
   NOT_WANTED,
-  /** The scheduler would plan on a picture that is known to be old, or could not plan. */
+  /** The scheduler's input is known to be outdated, or the scheduler could not plan. */
   NOT_READY,
   /** The plan has been dropped. */
   NOT_RUNNING

@@ -4,10 +4,10 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
- * The DC's planning.
+ * The state of the DC's planning.
  *
- * @param demand for a new plan
- * @param questions how often the scheduler was asked. It is the number of the last question
+ * @param demand the need for a new plan
+ * @param questions how often the scheduler was asked; also the number of the last request
  * @param owed the attributes that the scheduler should see before it plans
  */
 @RecordBuilder
@@ -35,7 +35,7 @@ public record PlannerState(
     return stage == PlanStage.RUNNING;
   }
 
-  /** Whether only other machines can keep the DC from asking the scheduler. */
+  /** Whether the planner would ask the scheduler now, if the other machines are ready. */
   public boolean wantsToAsk() {
     return stage == PlanStage.IDLE && owed.isEmpty() && demand.exists();
   }

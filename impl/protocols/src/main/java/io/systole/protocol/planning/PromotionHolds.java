@@ -5,9 +5,9 @@ import io.systole.kernel.Draft;
 import io.systole.kernel.Task;
 
 /**
- * Keeps an instance promoted that a probe has found promoted, until its agent gives a score. Many
- * agents do that only in a recurring monitor, and none runs in maintenance. The attribute manager
- * removes the hold when the transient score is set or deleted.
+ * Holds an instance in the promoted role in which a probe has found it, until its agent sets a
+ * score. Many agents set it only in a recurring monitor, and no monitor runs in maintenance. The
+ * attribute manager removes the hold when the transient score is set or deleted.
  *
  * <p>Spec: {@code ResultRules}.
  */
@@ -20,7 +20,7 @@ final class PromotionHolds {
     boolean held = facts.attribute(result.node(), hold).isPresent();
     Task task = result.task();
     if (held && (task.bringsUp() || task.takesDown())) {
-      // From now on the role is the cluster's own choice.
+      // The cluster has changed the role itself, so the hold ends.
       draft.emit(PlannerEffect.removal(result.node(), hold));
     } else if (!held
         && task == Task.MONITOR

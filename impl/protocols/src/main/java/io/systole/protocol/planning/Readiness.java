@@ -1,7 +1,7 @@
 package io.systole.protocol.planning;
 
 /**
- * The facts of other machines on which a question to the scheduler depends.
+ * The facts of other machines that decide whether the DC may ask the scheduler.
  *
  * @param ledger whether the ledger is open
  * @param held whether planning waits for controllers that are being restarted

@@ -5,11 +5,11 @@ import io.systole.kernel.NodeName;
 import java.util.Optional;
 
 /**
- * The facts beside a result that decide which node attributes the DC sets for it.
+ * The context of a result, which decides which node attributes the DC sets for the result.
  *
  * @param attributes the transient attributes of all nodes
  * @param fatalStart whether one failed start bans a resource from its node
- * @param fatalStop the same for a failed stop
+ * @param fatalStop whether one failed stop bans a resource from its node
  */
 public record ResultFacts(
     NodeName dc,

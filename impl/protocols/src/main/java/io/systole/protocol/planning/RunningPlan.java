@@ -7,12 +7,12 @@ import io.systole.protocol.operations.Ending;
 import io.systole.protocol.planning.PlannerEffect.Wait;
 import java.util.Optional;
 
-/** Lets a plan go on for as long as its actions end as it has foreseen. */
+/** Lets a plan go on for as long as its actions end as planned. */
 final class RunningPlan {
 
   private RunningPlan() {}
 
-  /** The cluster is not as the last plan assumes. */
+  /** Requests a new plan, because the cluster is not as the last plan assumes. */
   static void want(Draft<PlannerState, PlannerEffect> draft, String reason) {
     raise(draft, PlanDemand.Level.REFUTED, reason);
   }
@@ -25,7 +25,7 @@ final class RunningPlan {
     }
   }
 
-  /** A connection before the CIB has the fencing would let that fencing mark a working node. */
+  /** A connection waits until the CIB has the fencing, which would else mark a working node. */
   static void operationDue(
       Draft<PlannerState, PlannerEffect> draft, PlannerEvent.OperationDue due) {
     if (!runs(draft)) {
@@ -42,14 +42,14 @@ final class RunningPlan {
     }
   }
 
-  /** The plan after the fencing has the stalled connection again. */
+  /** Plans again if an action is stalled: the new plan can connect to the fenced remote node. */
   static void remoteFenced(Draft<PlannerState, PlannerEffect> draft, NodeName node) {
     if (!draft.state().links().stalled().isEmpty()) {
       want(draft, node + " was fenced");
     }
   }
 
-  /** Any other end than a success would have voided the plan. */
+  /** An operation that has already ended has succeeded: a failure would have voided the plan. */
   static void awaitDue(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AwaitDue due) {
     if (runs(draft)) {
       PlannerState state = draft.state();
@@ -60,7 +60,7 @@ final class RunningPlan {
     }
   }
 
-  /** The same plan would follow at once, so the next one waits. */
+  /** Stalls the action. The next plan waits for a pause, since it would be the same plan. */
   static void unrunnable(Draft<PlannerState, PlannerEffect> draft, int action) {
     if (runs(draft)) {
       stall(draft, action);
@@ -68,7 +68,7 @@ final class RunningPlan {
     }
   }
 
-  /** A plan that the scheduler is still making assumes a success, so it stays right. */
+  /** Ends an operation. A plan in the making assumes a success, so a success keeps it valid. */
   static void resultSeen(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.ResultSeen seen) {
     PlannerState state = draft.state();
     boolean assumed =
@@ -107,7 +107,7 @@ final class RunningPlan {
     }
   }
 
-  /** Ends a plan that has had its turn. */
+  /** Drops a plan that is invalid, or whose started actions only delay the next plan. */
   static void observed(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.RunObserved run) {
     if (!runs(draft)) {
       return;
@@ -128,7 +128,7 @@ final class RunningPlan {
     }
   }
 
-  /** A plan that waits for itself is made anew after a pause. */
+  /** Ends the run. A plan that was stuck is made again after a pause. */
   static void ended(Draft<PlannerState, PlannerEffect> draft, boolean complete) {
     draft.set(draft.state().withStage(PlanStage.IDLE));
     progressed(draft);
@@ -137,7 +137,7 @@ final class RunningPlan {
     }
   }
 
-  /** The running plan has sent the orders that it could send. */
+  /** Resets the count of changes, because the plan has sent the orders that it could send. */
   static void progressed(Draft<PlannerState, PlannerEffect> draft) {
     draft.set(draft.state().withDemand(draft.state().demand().withChanges(0)));
   }

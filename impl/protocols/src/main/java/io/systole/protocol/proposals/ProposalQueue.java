@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The edits that this controller wants in the CIB, one proposal under way at a time so that they
- * are made in order.
+ * The edits that this controller wants in the CIB. Only one proposal is under way at a time, so the
+ * edits are made in sequence.
  *
  * @param last the number of the last proposal
  * @param underWay the batch that was proposed and not answered
  * @param waiting the batches that follow
  * @param resting whether the queue pauses after a refusal
- * @param reached the version of the CIB that has all accepted edits of this DC in its present round
+ * @param reached the version of the CIB that has all accepted edits of this DC in its current round
  */
 public record ProposalQueue(
     long last,
@@ -33,8 +33,8 @@ public record ProposalQueue(
   /**
    * Edits that are made all or none.
    *
-   * @param round the epoch in which the edits were wanted
-   * @param subject the node that they are about, the kind of gathered results, or empty
+   * @param round the epoch in which the edits were requested
+   * @param subject the node that the edits are about, the kind of gathered results, or empty
    */
   public record Batch(Purpose purpose, Epoch round, String subject, ImmutableList<CibEdit> edits) {
 
@@ -60,26 +60,26 @@ public record ProposalQueue(
         && isAcceptedIn(cib);
   }
 
-  /** Whether upkeep of the DC, such as the duties of its plan, is not in the CIB yet. */
+  /** Whether routine edits of the DC, such as the duties of its plan, are not in the CIB yet. */
   public boolean holdsUpkeep() {
     return Stream.concat(underWay.stream(), waiting.stream())
         .anyMatch(batch -> batch.purpose() == Purpose.UPKEEP);
   }
 
-  /** Whether the history waits on which the confirmation of a round depends. */
+  /** Whether the history that this node needs to confirm the round still waits in the queue. */
   public boolean holdsHistoryOf(Epoch round) {
     return waiting.stream()
         .anyMatch(batch -> batch.purpose() == Purpose.HISTORY && batch.round().equals(round));
   }
 
-  /** Whether the edit that lets a node go is not in the CIB yet. */
+  /** Whether the edit that lets a node leave is not in the CIB yet. */
   public boolean holdsShutdownOf(NodeName node) {
     return Stream.concat(underWay.stream(), waiting.stream())
         .anyMatch(
             batch -> batch.purpose() == Purpose.SHUTDOWN && batch.subject().equals(node.value()));
   }
 
-  /** The ledger overtakes gathered results. They are not in it yet, and may go on waiting. */
+  /** Queues a batch. A ledger write overtakes gathered results, which it does not depend on. */
   ProposalQueue plus(Batch batch) {
     if (batch.purpose() == Purpose.LEDGER
         && waiting.stream().allMatch(ResultGathering::isGathered)) {

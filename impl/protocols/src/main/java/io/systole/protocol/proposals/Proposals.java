@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Brings edits into the CIB in the order in which they were wanted. A refusal or a restart of the
- * CIB manager does not change that order.
+ * Brings edits into the CIB in the sequence in which they were requested. A refusal or a restart of
+ * the CIB manager does not change that sequence.
  *
  * <p>Spec: {@code ProposalsNode}.
  */
@@ -81,7 +81,7 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
     return queue.waiting(waiting.build());
   }
 
-  /** Proposes the first batch, if nothing is under way and the CIB manager takes changes. */
+  /** Proposes the first batch, if nothing is under way and the CIB manager accepts changes. */
   private static void flush(Draft<ProposalQueue, ProposalsEffect> draft, boolean ready) {
     ResultGathering.settle(draft);
     ProposalQueue queue = draft.state();
@@ -106,7 +106,7 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
     draft.emit(new ProposalsEffect.Propose(draft.state().last(), batch.epoch(), batch.edits()));
   }
 
-  /** Results, and the DC's upkeep, may share a proposal: nobody awaits a single one of them. */
+  /** Batches of results or of the DC's upkeep may share a proposal: nobody awaits just one. */
   private static boolean canJoin(Batch first, Batch next) {
     boolean shares = first.purpose() == Purpose.RESULTS || first.purpose() == Purpose.UPKEEP;
     return shares && next.purpose() == first.purpose() && next.round().equals(first.round());
@@ -138,8 +138,8 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
   }
 
   /**
-   * Every refused batch is proposed again, except a change of the configuration that was refused
-   * for good. The next round repeats that one, and it must not hold up later batches.
+   * Proposes a refused batch again, except a configuration change that was refused for good. The
+   * next round repeats that change, which must not delay later batches.
    */
   private static void refused(
       Draft<ProposalQueue, ProposalsEffect> draft,

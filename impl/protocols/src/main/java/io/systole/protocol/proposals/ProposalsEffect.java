@@ -14,16 +14,16 @@ public sealed interface ProposalsEffect {
   record Propose(long number, Optional<Epoch> epoch, ImmutableList<CibEdit> edits)
       implements ProposalsEffect {}
 
-  /** The CIB has edits of the present round. */
+  /** Report that the CIB has edits of the current round. */
   record ReportWritten(Purpose purpose, Epoch round, String subject) implements ProposalsEffect {}
 
-  /** Too many edits wait. The whole history replaces them. */
+  /** Ask the executor for its whole history, which replaces too many waiting results. */
   record AskHistory() implements ProposalsEffect {}
 
   record StartRetry() implements ProposalsEffect {}
 
   record StartGathering(Order.Kind kind, Duration after) implements ProposalsEffect {}
 
-  /** Cancel the timers of all kinds. */
+  /** Cancel the gathering timers of all kinds of results. */
   record CancelGathering() implements ProposalsEffect {}
 }

@@ -15,7 +15,7 @@ public sealed interface ProposalsEvent {
   /**
    * This node's executor has results.
    *
-   * @param further present if they may wait for further ones
+   * @param further the results that may follow; present only if these results may wait for them
    */
   record ResultsWanted(Epoch round, ImmutableList<CibEdit> edits, Optional<FurtherResults> further)
       implements ProposalsEvent {}
@@ -31,9 +31,9 @@ public sealed interface ProposalsEvent {
   record GatheringPassed() implements ProposalsEvent {}
 
   /**
-   * An event is over.
+   * The controller has handled an event, so waiting edits may be proposed.
    *
-   * @param ready whether the CIB manager takes changes
+   * @param ready whether the CIB manager accepts changes
    */
   record FlushDue(boolean ready) implements ProposalsEvent {}
 
@@ -49,6 +49,6 @@ public sealed interface ProposalsEvent {
   /** The pause after a refusal has ended, or the CIB manager accepts changes again. */
   record Rested() implements ProposalsEvent {}
 
-  /** The CIB manager is gone, and with it the answer. */
+  /** The CIB manager is gone, so the pending proposal gets no answer. */
   record CibLost(Epoch seen) implements ProposalsEvent {}
 }

@@ -12,26 +12,26 @@ import java.time.Duration;
 /**
  * Lets the results of a busy node share one change of the CIB. Each change costs every node a
  * message, a digest and a patchset, which is more than a quick agent costs. Only expected results
- * wait, and only while further ones are likely to come.
+ * wait, and only while further results are likely.
  */
 public final class ResultGathering {
 
-  /** With fewer probes outstanding, their results do not wait. */
+  /** The fewest outstanding probes at which the results of probes begin to wait. */
   public static final int MANY_ORDERS = 16;
 
   public static final Duration LONGEST = Duration.ofSeconds(1);
 
   private static final Duration PER_PROBE = Duration.ofMillis(5);
 
-  /** The result of an operation keeps its place in the DC taken, so it waits only briefly. */
+  /** The wait of an operation's result. It is short: the operation still counts against limits. */
   private static final Duration OF_OPERATION = Duration.ofMillis(50);
 
-  /** No action waits for the first result of a monitor. */
+  /** The wait of a monitor's first result. It can be longer, since no action depends on it. */
   private static final Duration OF_MONITOR = Duration.ofMillis(150);
 
   private ResultGathering() {}
 
-  /** Queues results if they may wait. Returns whether they do. */
+  /** Queues the results for gathering if they may wait. Returns whether they were queued. */
   static boolean gathers(
       Draft<ProposalQueue, ProposalsEffect> draft, ProposalsEvent.ResultsWanted results) {
     if (results.further().isEmpty()) {
@@ -66,7 +66,7 @@ public final class ResultGathering {
     };
   }
 
-  /** Ends the gathering when other edits wait behind it. */
+  /** Ends the gathering when other edits wait behind the gathered results. */
   static void settle(Draft<ProposalQueue, ProposalsEffect> draft) {
     ImmutableList<Batch> waiting = draft.state().waiting();
     if (!waiting.isEmpty()

@@ -11,23 +11,23 @@ import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Step;
 
 /**
- * Notices a controller that hangs in its group. Corosync keeps it there, and its supervisor may be
- * unable to kill it. Each controller sends a sign of life at intervals. One of an older version
- * sends none, and is not watched.
+ * Detects a controller that hangs in its group. Corosync keeps it there, and its supervisor may be
+ * unable to kill it. Each controller sends a sign of life at intervals. A controller of an older
+ * version sends no signs, and is not watched.
  *
- * <p>Time is counted in this controller's own signs that have come back. So its own pause, or one
- * of the engine, makes nobody silent. Spec: {@code SignsNode}.
+ * <p>Time is counted in this controller's own signs that have come back. So a pause of this
+ * controller or of the engine makes no peer look silent. Spec: {@code SignsNode}.
  *
- * @param patience after so many own signs a silent member is reported, again and again
+ * @param patience the number of own signs after which a silent member is reported, repeatedly
  */
 public record Signs(NodeName self, int patience)
     implements Machine<Signs.State, Signs.Event, Signs.Effect> {
 
   /**
-   * The members of the view, and what they have sent.
+   * The members of the view, and how long each has been silent.
    *
-   * @param missed for each watched member, the own signs since its last message or report
-   * @param underWay whether an own sign has not come back yet
+   * @param missed for each watched member, the number of own signs since its last message or report
+   * @param underWay whether a sign of this controller has not come back yet
    */
   public record State(
       ImmutableSortedSet<NodeName> members,
@@ -44,7 +44,7 @@ public record Signs(NodeName self, int patience)
 
   public record MembersChanged(ImmutableSortedSet<NodeName> members) implements Event {}
 
-  /** Any message of the group, maybe one's own. */
+  /** Any message of the group has arrived, possibly from this node. */
   public record MessageDelivered(NodeName sender, boolean sign) implements Event {}
 
   /** The outputs. */
@@ -69,7 +69,7 @@ public record Signs(NodeName self, int patience)
         : Step.to(state);
   }
 
-  /** A new member learns at once whom it can watch. */
+  /** Sends a sign at once if a member is new, so that it learns whom it can watch. */
   private static Step<State, Effect> membersChanged(
       State state, ImmutableSortedSet<NodeName> members) {
     State fresh =

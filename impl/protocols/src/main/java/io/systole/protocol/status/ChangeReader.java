@@ -71,9 +71,7 @@ final class ChangeReader {
     return effects;
   }
 
-  /**
-   * The purge of a remote node's attributes can arrive before the result of its connection's stop.
-   */
+  /** Whether a remote node is disconnected or stopping. Its purge can precede the stop's result. */
   private static boolean isDisconnected(Cib cib, NodeName node, List<String> stopping) {
     return cib.nodeState(node)
         .map(NodeState::new)

@@ -18,13 +18,13 @@ import java.util.stream.IntStream;
 /**
  * The differences in a newer CIB that matter to a DC.
  *
- * @param configuration whether the configuration is another
- * @param tickets whether the state of a ticket is another
+ * @param configuration whether the configuration has changed
+ * @param tickets whether the state of a ticket has changed
  * @param connected whether the connection to a remote node was started
- * @param attributes nodes whose transient attributes are others
- * @param forgotten nodes of whose history something is gone, other than pending entries and the
+ * @param attributes the nodes whose transient attributes have changed
+ * @param forgotten the nodes whose history has lost entries, other than pending entries and the
  *     monitors of a resource whose role has changed
- * @param results entries of histories that are new or other than they were
+ * @param results the history entries that are new or changed
  */
 record CibDifference(
     boolean configuration,
@@ -74,10 +74,7 @@ record CibDifference(
         results.build());
   }
 
-  /**
-   * A change of role takes the entries of the resource's monitors with it. The plan has foreseen
-   * that.
-   */
+  /** Whether a monitor's entry was removed by a change of the resource's role, as planned. */
   private static boolean endedByPlan(
       SeenResult gone, Map<String, SeenResult> had, Map<String, SeenResult> has) {
     String last = key(gone.resource(), gone.resource() + "_last_0");
@@ -92,7 +89,7 @@ record CibDifference(
     return resource + " " + entry;
   }
 
-  /** The entries of histories that are gone, of the nodes whose {@code <node_state>} is wanted. */
+  /** The removed history entries of the nodes whose {@code <node_state>} is {@code wanted}. */
   static ImmutableList<SeenResult> removed(Cib before, Cib after, Predicate<Element> wanted) {
     Changed changed = Changed.children(before.status(), after.status());
     TreeMap<NodeName, Element> young = states(changed.after());
@@ -109,7 +106,7 @@ record CibDifference(
     return removed.build();
   }
 
-  /** The children of two versions of an element, without those that both have in one place. */
+  /** The children of two versions of an element, except equal children at the same index. */
   private record Changed(List<Element> before, List<Element> after) {
     static Changed children(Element before, Element after) {
       List<Element> old = before.children();

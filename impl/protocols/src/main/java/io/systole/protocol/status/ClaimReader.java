@@ -57,7 +57,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
     }
   }
 
-  /** The claims with which a DC begins. */
+  /** The claims with which a new DC begins. */
   public LedgerEvent inheritance(Allowances known) {
     Element status = cib.status();
     Surroundings around = surroundings(known, cibAtSeconds);
@@ -102,8 +102,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
 
   /**
    * The nodes whose fencing has ended during a round, and that have joined before the ledger
-   * opened. This DC had asked for that fencing after its last write, so their stored claims are
-   * older.
+   * opened. This DC requested each fencing after its last write, so the stored claims are older.
    *
    * @param fencings for each node, the last epoch in which a successful fencing was requested
    */
@@ -121,7 +120,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
         .toList();
   }
 
-  /** The facts at the beginning of a plan. The known allowances are reused while they hold. */
+  /** The facts at the beginning of a plan. The known allowances are reused while still valid. */
   public Surroundings surroundings(Allowances known, long nowSeconds) {
     Stream<NodeName> present =
         Stream.concat(
@@ -133,7 +132,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
         spelled(unfenced(cib.options(nowSeconds))));
   }
 
-  /** The executor of a target does not see a migration arrive, but the source knows of it. */
+  /** The claims on the targets of a node's migrations. Only the source's executor knows of them. */
   private Stream<Claim> sent(Element state) {
     return SightingReader.histories(state)
         .filter(history -> !StatusHistories.agentOf(history).isConnection())
@@ -160,10 +159,10 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * The remote nodes that may hold more than the CIB shows: the status is new, or the last DC is
-   * lost together with their host.
+   * The remote nodes that may hold more resources than the CIB shows: the status is new, or the
+   * last DC is lost together with their host.
    *
-   * @param isNew whether the status has no claims. A host that has restarted knows none either
+   * @param isNew whether the status has no claims. A restarted host knows no claims either
    */
   private Stream<NodeName> unheard(Surroundings around, boolean isNew) {
     return NodeDefinition.all(cib.configuration()).stream()
@@ -178,7 +177,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
                 .orElse(isNew && fencesUnseenNodes()));
   }
 
-  /** A DC that leaves in order has written all its entries before. A fenced DC has no history. */
+  /** Whether a DC has shut down cleanly, with all entries written. A fenced DC has no history. */
   private boolean hasLeftInOrder(NodeName dc) {
     return NodeStates.isExpectedDown(cib, dc)
         && !peers.fenced().contains(dc)
@@ -189,7 +188,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
     return cib.options(cibAtSeconds).flag(ClusterOption.STARTUP_FENCING);
   }
 
-  /** With {@code freeze}, the administrator lets a part without quorum restart its resources. */
+  /** The lost, unfenced nodes. None under {@code freeze} without quorum, which allows restarts. */
   private Stream<NodeName> unfenced(OptionValues options) {
 
     if (!peers.quorate() && options.choice(ClusterOption.NO_QUORUM_POLICY).equals("freeze")) {
@@ -228,7 +227,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
             .isPresent();
   }
 
-  /** The host of a remote node, if it is a member. */
+  /** The host of a remote node, if the host is a member that is not being fenced. */
   private Optional<NodeName> host(Element state) {
     return state
         .attribute(NodeState.HOST)

@@ -13,16 +13,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An administrator who cleans up after a failure removes it from the CIB. So do an expiry and the
- * deletion of a fail count. The executor has to forget it too, or its history brings it back.
+ * Makes the executor forget failures that were removed from the CIB: by a cleanup, an expiry or the
+ * deletion of a fail count. Otherwise the executor's history would bring them back.
  */
 final class CleanedFailures {
 
   private CleanedFailures() {}
 
-  /**
-   * The failures that a change has removed from this node and from the remote nodes that it holds.
-   */
+  /** The failures that a change has removed from this node and from the remote nodes it hosts. */
   static Stream<StatusEffect> removed(Cib before, Cib after, NodeName self) {
     return CibDifference.removed(before, after, state -> isOwn(self, state)).stream()
         .flatMap(CleanedFailures::forget);
@@ -42,7 +40,7 @@ final class CleanedFailures {
     return effects;
   }
 
-  /** Removes the failure whose count was deleted. Otherwise the next DC would count it again. */
+  /** Removes the failure whose count was deleted, so that the next DC does not count it again. */
   static Stream<StatusEffect> ofDeletedCount(Cib cib, NodeName node, String attribute) {
     return FailCountKey.ofCount(attribute).isEmpty()
         ? Stream.empty()
@@ -70,14 +68,14 @@ final class CleanedFailures {
         .toList();
   }
 
-  /** Whether it is the state of this node, or of a remote node that it holds. */
+  /** Whether the element is the state of this node, or of a remote node that this node hosts. */
   static boolean isOwn(NodeName self, Element state) {
     return state
         .attribute(RemoteNodeWriter.HOST, state.attribute("uname", ""))
         .equals(self.value());
   }
 
-  /** A failure that a command or the controller has written is in no executor's journal. */
+  /** Has the executor forget a failure, unless a command or the controller wrote the entry. */
   private static Stream<StatusEffect> forget(SeenResult result) {
     Element entry = result.operation();
     return SeenResult.isFailureEntry(entry)
@@ -91,7 +89,7 @@ final class CleanedFailures {
    * An executor's history without the failures that were cleaned up: the CIB lacks them, although
    * it has a later entry of the same resource.
    *
-   * @param history {@code <lrm_resources>}
+   * @param history an {@code <lrm_resources>}
    * @param known the node's state in the CIB
    */
   static Element without(Element history, Optional<Element> known) {
@@ -105,7 +103,7 @@ final class CleanedFailures {
   /**
    * One {@code <lrm_resource>} of an executor's history, without the failure that was cleaned up.
    *
-   * @param known the same resource in the CIB
+   * @param known the resource's history in the CIB
    */
   private static Element withoutIn(Element told, Optional<Element> known) {
     ImmutableList<Element> entries = known.map(Element::children).orElse(ImmutableList.of());
@@ -117,7 +115,7 @@ final class CleanedFailures {
             && entries.stream().anyMatch(other -> isLater(other, entry)));
   }
 
-  /** A recurring operation keeps its call id, so it can fail after calls with greater ones. */
+  /** A recurring operation keeps its call id, so its failure is also compared by time. */
   private static boolean isLater(Element entry, Element failure) {
     return SeenResult.callOf(entry) > SeenResult.callOf(failure)
         && (failure.attribute("interval", "0").equals("0") || changed(entry) > changed(failure));

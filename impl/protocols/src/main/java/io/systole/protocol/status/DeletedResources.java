@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A clean-up erases the history of a running resource, and a probe restores it. A resource that is
- * deleted in between is not probed. Its node then reports its history again, so that it is stopped.
+ * Detects resources that were deleted between a cleanup and the probe that would restore their
+ * history. No probe follows then, so the node reports its history again, to have the resource
+ * stopped.
  */
 final class DeletedResources {
   private DeletedResources() {}

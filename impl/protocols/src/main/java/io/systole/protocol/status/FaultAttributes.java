@@ -12,12 +12,12 @@ import java.util.Optional;
  * node's controller is outside its groups.
  */
 final class FaultAttributes {
-  /** Why a controller has left its groups. */
+  /** The attribute with the reason why a controller has left its groups. */
   static final String DAEMON_FAULT = "#sick-daemon";
 
   private FaultAttributes() {}
 
-  /** The value that each of these attributes should have on this node. */
+  /** The value that each fault attribute should have on this node. */
   static ImmutableMap<String, Optional<String>> wanted(StatusState status) {
     StatusState.Replica replica = status.replica();
     return ImmutableMap.of(
@@ -31,7 +31,7 @@ final class FaultAttributes {
         replica.notices().setAside());
   }
 
-  /** Makes this node's attributes agree with its faults. */
+  /** The updates that make this node's attributes match its faults. */
   static List<StatusEffect> corrections(StatusState status, NodeName self) {
     Map<String, String> known = status.attributesOf(self);
     return wanted(status).entrySet().stream()

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Sends this node's fencer its devices and the levels of each node, as the CIB has them: a fencer
- * reads no CIB.
+ * Sends this node's fencer its devices and each node's fencing levels, because a fencer reads no
+ * CIB.
  */
 public final class FenceDeviceConfig {
 
@@ -34,7 +34,7 @@ public final class FenceDeviceConfig {
     Cib cib = status.cib();
     Optional<StatusState.Pushed> before =
         status.pushed().filter(pushed -> pushed.epoch().equals(due.epoch()));
-    // Before the first CIB there are no levels yet, which is not the same as none.
+    // Before the first CIB the levels are unknown, which differs from having no levels.
     if (cib.equals(Cib.empty())
         || before
             .filter(pushed -> pushed.quorate() == due.quorate() && stillHolds(pushed, status, self))
@@ -139,7 +139,7 @@ public final class FenceDeviceConfig {
     return element.build();
   }
 
-  /** Whether a device was started on the node and not stopped since, by its history. */
+  /** Whether the node's history shows that a device was started there and not stopped since. */
   private static boolean runs(Cib cib, NodeName self, String device) {
     return SeenResult.resource(cib.nodeState(self), device)
         .filter(history -> history.attribute("class", "stonith").equals("stonith"))
@@ -148,13 +148,13 @@ public final class FenceDeviceConfig {
         .anyMatch(entry -> new SeenResult(self, device, entry).leftItStarted());
   }
 
-  /** Resolves patterns and attributes to names: a fencer knows no node's attributes. */
+  /** Adds the levels, with patterns and attributes resolved: a fencer knows no node attributes. */
   private static void addLevels(ResolvedConfiguration configuration, Element.Builder devices) {
     FencingTopology topology = FencingTopology.of(configuration.element());
     if (topology.isEmpty()) {
       return;
     }
-    // The node's own spelling goes in first, and stays the key.
+    // Configured nodes are added first, so that their spelling of the name stays the key.
     Map<String, Map<String, String>> targets = new TreeMap<>(Comparator.comparing(NodeName::key));
     for (NodeDefinition node : NodeDefinition.all(configuration.element())) {
       targets.put(

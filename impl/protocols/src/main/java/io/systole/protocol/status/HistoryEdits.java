@@ -28,17 +28,17 @@ public final class HistoryEdits {
 
   private HistoryEdits() {}
 
-  /** The results of one operation. */
+  /** The edit that adds the results of one operation to a node's history. */
   public static CibEdit add(String id, NodeName node, Element resource) {
     return inHistory(id, node, Element.of("lrm_resources").plus(resource));
   }
 
-  /** The node's executor has lost its journal. */
+  /** The edit that records that the node's executor has lost its journal. */
   static CibEdit markForgotten(String id, NodeName node) {
     return inHistory(id, node, Element.of("lrm_resources", NodeState.FORGOTTEN, "true"));
   }
 
-  /** The entry of a failure stays, but its recurring call has ended. */
+  /** The edit that marks a failed recurring call as cancelled. The failure's entry stays. */
   static CibEdit markCancelled(String id, NodeName node, String resource, Element failure) {
     String call = Integer.toString(SeenResult.callOf(failure));
     return add(
@@ -55,8 +55,8 @@ public final class HistoryEdits {
   }
 
   /**
-   * Makes one edit of each run of results of one node. Each edit copies that node's list of
-   * resources, on all nodes.
+   * Merges consecutive results of one node into one edit. This saves work, because on every replica
+   * each edit copies the node's list of resources.
    */
   public static ImmutableList<CibEdit> joined(List<CibEdit> edits) {
     ImmutableList.Builder<CibEdit> all = ImmutableList.builder();
@@ -80,7 +80,7 @@ public final class HistoryEdits {
     return all.build();
   }
 
-  /** The same edits for a node whose id has changed. */
+  /** Rewrites edits for a node whose id has changed. */
   public static ImmutableList<CibEdit> moved(ImmutableList<CibEdit> edits, String old, String id) {
     return edits.stream()
         .map(edit -> moved(edit, old, id))
@@ -104,7 +104,7 @@ public final class HistoryEdits {
           : Optional.empty();
     }
 
-    /** An edit that creates the history would not merge two elements of one resource. */
+    /** Whether an edit can be merged. A new history would not merge two elements of a resource. */
     boolean takes(CibEdit edit, Set<String> taken) {
       return of(edit)
           .filter(next -> next.id.equals(id))
@@ -121,7 +121,7 @@ public final class HistoryEdits {
         true);
   }
 
-  /** The removal of the entries of a resource on a node that {@code unwanted} is true of. */
+  /** The edits that remove the {@code unwanted} entries of a resource on a node. */
   static ImmutableList<CibEdit> remove(
       Cib cib, NodeName node, String resource, Predicate<Element> unwanted) {
     return SeenResult.resource(cib.nodeState(node), resource).stream()
@@ -132,16 +132,15 @@ public final class HistoryEdits {
   }
 
   /**
-   * Removes a resource from a node's history, with its element: the scheduler would ask again and
-   * again to delete an empty one. All nodes have an equal element, so the first edit marks this
-   * node's.
+   * Removes a resource's element from a node's history: the scheduler would keep asking to delete
+   * an empty element. All nodes have an equal element, so the first edit marks the one to delete.
    */
   public static ImmutableList<CibEdit> drop(String id, NodeName node, String resource) {
     Element marked = Element.of("lrm_resource", "id", resource, "on_node", node.value());
     return ImmutableList.of(add(id, node, marked), new CibEdit.Delete(STATUS, marked));
   }
 
-  /** Ids of entries are the same on all nodes, so the node has to be named too. */
+  /** Removes an entry. Ids of entries are the same on all nodes, so the edit names the node too. */
   static CibEdit remove(Element operation) {
     return new CibEdit.Delete(
         STATUS,
@@ -150,8 +149,8 @@ public final class HistoryEdits {
   }
 
   /**
-   * The entries of an operation that the executor did not take, so that the scheduler knows that it
-   * can't be done there.
+   * The failure entries for an operation that the executor has refused, so that the scheduler knows
+   * that the operation can't run on the node.
    */
   static Element notDone(NodeName node, Order order, String reason) {
     Element operation = order.operation();
@@ -181,7 +180,7 @@ public final class HistoryEdits {
     return resource.build();
   }
 
-  /** The beginning of the history of a graph's {@code <primitive>}. */
+  /** Begins the {@code <lrm_resource>} for a graph's {@code <primitive>}. */
   static Element.Builder resource(Element primitive) {
     Element.Builder resource = Element.builder("lrm_resource");
     for (String name : ImmutableList.of("id", "class", "provider", "type")) {
@@ -197,7 +196,7 @@ public final class HistoryEdits {
         .orElse("0");
   }
 
-  /** The removal of a resource's last failure from a node's history. */
+  /** The edits that remove a resource's last failure from a node's history. */
   static ImmutableList<CibEdit> forgetFailure(Cib cib, NodeName node, String resource) {
     List<Element> entries =
         Lists.transform(SeenResult.of(node, cib.nodeState(node)), SeenResult::operation);
@@ -205,9 +204,8 @@ public final class HistoryEdits {
   }
 
   /**
-   * An executor reports a recurring operation's result only when it changes. If the operation has
-   * not been ordered since its failure, its good result goes too, so that the scheduler orders it
-   * anew.
+   * The entries to remove with a failure. An executor reports only changed results, so a recurring
+   * operation that was not ordered since its failure loses its entry too, and is planned again.
    */
   static Predicate<Element> goesWithFailure(String resource, List<Element> entries) {
     Predicate<Element> isFailure = entry -> entry.id().equals(resource + "_last_failure_0");
@@ -215,7 +213,7 @@ public final class HistoryEdits {
     return isFailure.or(entry -> failure.filter(f -> outdates(f, entry)).isPresent());
   }
 
-  /** Only the entry of a recurring operation has the operation's key for its id. */
+  /** Whether the entry is the failed recurring operation's. Only those have the key as id. */
   private static boolean outdates(Element failure, Element entry) {
     return entry.id().equals(failure.attribute("operation_key", ""))
         && SeenResult.callOf(entry) <= SeenResult.callOf(failure);

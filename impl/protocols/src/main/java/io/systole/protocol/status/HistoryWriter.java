@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 /**
  * Writes the operations of this node's executor into the CIB.
  *
- * @param places how many operations this node runs at once. It reports that with its history
+ * @param places how many operations this node runs at once; reported with the node's history
  */
 record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
 
@@ -48,7 +48,7 @@ record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
     };
   }
 
-  /** This node's part of its executor's history, as the CIB is to have it. */
+  /** This node's part of its executor's history, in the form in which the CIB stores it. */
   static Element own(Cib cib, NodeName self, Element history) {
     Optional<Element> known = cib.nodeState(self);
     return ShutdownLockWriter.kept(CleanedFailures.without(local(history), known), known);
@@ -58,7 +58,7 @@ record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
     return history.withoutChildren(child -> child.is(RemoteNodeWriter.HISTORY));
   }
 
-  /** The history of a remote node is merged, so its pending entries have to be removed. */
+  /** Replaces the history. Remote nodes' histories are merged, so pending entries are removed. */
   private List<StatusEffect> replace(OrdersEffect.WriteHistory whole) {
     Element history = whole.history();
     NodeName self = ids.self();
@@ -135,7 +135,7 @@ record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
     return edits.build();
   }
 
-  /** The node whose history has the result of an order: this one, or a remote one. */
+  /** The node whose history gets the result of an order: this node, or a remote node. */
   private NodeName place(Optional<Order> order) {
     return order.map(Order::operation).flatMap(RemoteConnections::target).orElse(ids.self());
   }

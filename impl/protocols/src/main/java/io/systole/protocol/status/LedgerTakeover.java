@@ -39,7 +39,7 @@ public final class LedgerTakeover {
         showsActive(history));
   }
 
-  /** The performers of operations that are down, although this DC has not fenced them. */
+  /** The nodes that were running operations and are down, although this DC has not fenced them. */
   public static List<NodeName> absentPerformers(
       StatusState status, List<LedgerEntry> underWay, Set<NodeName> members) {
     return underWay.stream()
@@ -58,7 +58,7 @@ public final class LedgerTakeover {
         || (!online && !status.options().flag(ClusterOption.FENCING_ENABLED));
   }
 
-  /** Whether an operation has succeeded, if the CIB has its end. */
+  /** Whether an operation has succeeded; empty if the CIB has no result. */
   static Optional<Boolean> successOf(Cib cib, LedgerEntry intent) {
     return history(cib, intent)
         .flatMap(history -> StatusHistories.successOf(intent.key(), history));

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * The ids by which the CIB knows nodes. A node keeps the id of its state, since an administrator
  * can replace the nodes section at any time.
  *
- * @param engine all nodes that the engine is configured to have, with their ids there
+ * @param engine all nodes in the engine's configuration, with their ids in the engine
  * @param members the members of the view
  */
 public record NodeIds(
@@ -38,7 +38,7 @@ public record NodeIds(
     return node.equals(self) || members.contains(node);
   }
 
-  /** Whether it is a remote or guest node, by its state or by the configuration. */
+  /** Whether the node is a remote or guest node, by its state or by the configuration. */
   public boolean isRemote(Cib cib, NodeName node) {
     return !engine.containsKey(node)
         && (cib.nodeState(node).map(NodeState::new).filter(NodeState::isRemote).isPresent()
@@ -63,7 +63,7 @@ public record NodeIds(
   }
 
   /**
-   * The id of the node's state, else of its entry, else in the engine. The name is the last resort.
+   * The id from the node's state, else from the nodes section, else from the engine, else its name.
    */
   private String find(Cib cib, NodeName node, boolean member) {
     Predicate<Element> own =

@@ -15,7 +15,8 @@ import java.util.TreeSet;
 
 /**
  * Gives each member one entry in the nodes section and one state, both with the same id. The
- * scheduler would fence a node with two states, and overlook the resources of one without an entry.
+ * scheduler would fence a node with two states, and overlook the resources of a node without an
+ * entry.
  */
 final class NodeListing {
 
@@ -36,7 +37,7 @@ final class NodeListing {
               ? members.stream().anyMatch(member -> NodeIds.isOf(entry, member))
               : id.isEmpty() && owners.containsKey(entry.id());
       if (outdated) {
-        // The node that takes the id must not inherit these attributes.
+        // Delete the entry, so that the node that takes its id does not inherit its attributes.
         edits.add(new CibEdit.Delete(NODES, entry.withChildren(ImmutableList.of())));
       } else if (!NodeIds.isOfRemote(entry)) {
         listed.add(name);
@@ -54,7 +55,7 @@ final class NodeListing {
     return edits.build();
   }
 
-  /** The edits that delete all states of a member but the one with its id. */
+  /** The edits that delete all states of a member, except the state with the member's id. */
   static List<CibEdit> withoutOtherStates(Cib cib, NodeName member, String id) {
     return cib.status().children().stream()
         .filter(state -> NodeIds.isOf(state, member))
@@ -65,8 +66,8 @@ final class NodeListing {
   }
 
   /**
-   * Returns the node that owns each id. Members keep their ids, and then listed nodes keep those of
-   * their states. Any other node of the engine receives a free id if its listed one is taken.
+   * Returns the node that owns each id. Members keep their ids, and then listed nodes keep the ids
+   * of their states. Any other node of the engine receives a free id if its listed id is taken.
    */
   private static Map<String, NodeName> owners(Cib cib, NodeIds ids, Set<NodeName> members) {
     Map<String, NodeName> owners = new LinkedHashMap<>();
@@ -101,7 +102,7 @@ final class NodeListing {
         .findFirst();
   }
 
-  /** In place, so that an attribute that is set meanwhile stays. */
+  /** Changes an entry's id in place, so that an attribute that is set meanwhile stays. */
   private static CibEdit renumber(String name, String id) {
     return new CibEdit.At(
         "/cib/configuration/nodes/node[@uname='" + name + "']",

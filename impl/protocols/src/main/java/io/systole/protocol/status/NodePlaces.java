@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How many operations each node runs at once: its {@code PCMK_node_action_limit}, or else {@code
- * node-action-limit}, or else two per processor. A member reports its own part with its history.
+ * The places of a node are how many operations it runs at once: {@code PCMK_node_action_limit}, or
+ * else {@code node-action-limit}, or else two per processor. A member reports them in its history.
  */
 public final class NodePlaces {
   /** The variable that sets the limit of one node. */
   public static final String VARIABLE = "PCMK_node_action_limit";
 
-  /** Agents wait for others more than they compute. */
+  /** The default places per processor. Agents spend more time waiting than computing. */
   public static final int PER_PROCESSOR = 2;
 
-  /** The processors of a remote node are not known. */
+  /** The default places of a remote node, whose number of processors is unknown. */
   public static final int OF_REMOTE_NODE = 8;
 
   static final ActionLimits NO_PLAN =
@@ -45,7 +45,7 @@ public final class NodePlaces {
 
   private NodePlaces() {}
 
-  /** The places of a node with this {@code PCMK_node_action_limit}; 0 if it has none. */
+  /** The places of a node. {@code ownLimit} is its {@code PCMK_node_action_limit}, or 0. */
   public static Places of(int ownLimit, int processors) {
     return ownLimit > 0
         ? new Places(ownLimit, true)
@@ -58,7 +58,7 @@ public final class NodePlaces {
         places.withProbes() ? OWN_LIMIT : DEFAULT_LIMIT, Integer.toString(places.count()));
   }
 
-  /** A member of an earlier release reports nothing. */
+  /** The places that the members have reported. A member of an earlier release reports none. */
   static ImmutableSortedMap<NodeName, Places> reported(Cib cib, Set<NodeName> members) {
     ImmutableSortedMap.Builder<NodeName, Places> all = ImmutableSortedMap.naturalOrder();
     for (NodeName node : members) {

@@ -35,7 +35,7 @@ public record NodeReader(StatusState state) {
         .collect(ImmutableSortedSet.toImmutableSortedSet(Comparator.naturalOrder()));
   }
 
-  /** The faults that the CIB has for the nodes of a view, and those that the nodes report. */
+  /** The faults of a view's nodes, as the CIB records them and as the nodes report them. */
   public NodesEvent faults(View view) {
     ImmutableSortedMap.Builder<NodeName, String> recorded = ImmutableSortedMap.naturalOrder();
     ImmutableSortedMap.Builder<NodeName, String> reported = ImmutableSortedMap.naturalOrder();
@@ -62,7 +62,7 @@ public record NodeReader(StatusState state) {
     return state.attributesOf(node).containsKey(SHUTDOWN);
   }
 
-  /** Whether the node has left in order, may leave, or was fenced. */
+  /** Whether the node has shut down cleanly, may leave, or was fenced. */
   public boolean isExpectedDown(NodeName node) {
     return NodeStates.isExpectedDown(state.cib(), node);
   }

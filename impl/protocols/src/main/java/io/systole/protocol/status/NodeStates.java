@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes {@code <node_state>}, with Pacemaker's values. A node that was expected to be a
- * member and is not online has to be fenced; one that was expected to be down does not.
+ * Reads and writes {@code <node_state>}, with Pacemaker's values. A node that is not online has to
+ * be fenced if it was expected to be a member, but not if it was expected to be down.
  */
 final class NodeStates {
 
@@ -22,33 +22,32 @@ final class NodeStates {
 
   private NodeStates() {}
 
-  /** A node that takes orders. */
+  /** Marks a node as a member that takes orders. */
   static CibEdit member(String id, NodeName node) {
     return state(id, node, "true", "online", "member", "member");
   }
 
   /**
-   * A node whose controller is there and did not join. What runs on it is not known, so it has to
-   * be fenced before anything else is started.
+   * Marks a node whose controller is in the view but did not join. Its resources are unknown, so
+   * the node has to be fenced before anything else is started.
    */
   static CibEdit leftBehind(String id, NodeName node) {
     return modify(base(id, node, "true", "online", "nack").build());
   }
 
-  /** A node that can be reached and whose controller is gone for good. */
+  /** Marks a node that can be reached and whose controller is gone for good. */
   static CibEdit withoutController(String id, NodeName node) {
     return modify(base(id, node, "true", "offline", "down").build());
   }
 
-  /** A node that can't be reached; what was expected of it stays, and decides on its fencing. */
+  /** Marks a node as unreachable. Its expected state stays, and decides whether it is fenced. */
   static CibEdit lost(String id, NodeName node) {
     return modify(base(id, node, "false", "offline", "down").build());
   }
 
   /**
    * Marks a node as an expected member, unless the CIB already has an expected state for it. If the
-   * status was lost or never written, the scheduler would otherwise assume that the node left in
-   * order.
+   * status was lost or never written, the scheduler would otherwise assume a clean shutdown.
    */
   static Optional<CibEdit> presumedMember(Cib cib, String id, NodeName node) {
     return cib.nodeState(node).filter(state -> state.has("expected")).isPresent()
@@ -58,7 +57,7 @@ final class NodeStates {
                 Element.of(NodeState.TAG, "id", id, "uname", node.value(), "expected", "member")));
   }
 
-  /** A node that may go. */
+  /** Marks a node as expected to be down, so that it may leave. */
   static CibEdit mayGo(String id, NodeName node) {
     return modify(Element.of(NodeState.TAG, "id", id, "uname", node.value(), "expected", "down"));
   }
@@ -77,17 +76,17 @@ final class NodeStates {
     return new CibEdit.Delete(STATUS, Element.of(NodeState.TRANSIENT, "id", id));
   }
 
-  /** Whether the CIB has the node as one that is gone in order. */
+  /** Whether the CIB expects the node to be down. */
   static boolean isExpectedDown(Cib cib, NodeName node) {
     return cib.nodeState(node).filter(state -> new NodeState(state).isExpectedDown()).isPresent();
   }
 
-  /** Why a node takes no orders; empty if nothing is wrong. */
+  /** Records why a node takes no orders. An empty reason clears the fault. */
   static CibEdit fault(String id, String reason) {
     return modify(Element.of(NodeState.TAG, "id", id, NodeState.FAULT, reason));
   }
 
-  /** Records in the DC's state why its round has begun no term, unless the CIB has that. */
+  /** Records in the DC's state why its round has begun no term, unless already recorded. */
   static Optional<CibEdit> obstacle(Cib cib, String id, NodeName dc, Optional<Obstacle> obstacle) {
     Element wanted =
         Element.of(

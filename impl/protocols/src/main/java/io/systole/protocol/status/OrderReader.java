@@ -29,13 +29,13 @@ import java.util.stream.Stream;
 /** Reads orders and the executor's answers, and builds the orders that the DC sends. */
 public record OrderReader(StatusState status, NodeName self) {
 
-  /** The order of a message. */
+  /** Builds an order from the fields of a message. */
   public static Order order(Epoch epoch, NodeName to, TransitionKey key, Element operation) {
     String admitted = meta(operation, OperationOrder.ADMITTED);
     Task task = taskOf(operation);
     boolean recurs = Values.integer(meta(operation, "CRM_meta_interval"), 0) != 0;
     boolean counted = admitted.equals("true");
-    // A DC without a ledger would take the removal of a pending entry for a clean-up.
+    // A DC without a ledger would mistake the removal of a pending entry for a cleanup.
     boolean shown =
         !admitted.isEmpty()
             && !recurs
@@ -75,7 +75,7 @@ public record OrderReader(StatusState status, NodeName self) {
     return taskOf(order.operation()) == Task.CANCEL;
   }
 
-  /** Whether a node holds more of a resource after an order. Fence devices do not count. */
+  /** Whether an order may start, promote or migrate a resource. Fence devices don't count. */
   public static boolean activates(Order order) {
     Element operation = order.operation();
     return taskOf(operation).activates()
@@ -106,7 +106,7 @@ public record OrderReader(StatusState status, NodeName self) {
     return StoppedResources.anyMayBeActive(HistoryWriter.own(status.cib(), self, history));
   }
 
-  /** The orders that run, have ended or are missing, by the executor's whole history. */
+  /** The orders that run, have ended or are missing, according to the executor's whole history. */
   public OrdersEvent.HistoryArrived.Keys keysIn(Element history, Collection<Order> outstanding) {
     List<OperationRecord> entries = history.descendants().map(OperationRecord::new).toList();
     Set<TransitionKey> known = keys(entries.stream().flatMap(entry -> entry.key().stream()));
@@ -132,14 +132,14 @@ public record OrderReader(StatusState status, NodeName self) {
             one.id().equals(resource) && StatusHistories.successOf(order.key(), one).isPresent());
   }
 
-  /** The ledger's entry of an order in the CIB. It outlasts the round, and this controller. */
+  /** An order's ledger entry in the CIB. The entry outlasts the round and this controller. */
   static Optional<LedgerEntry> entryOf(Cib cib, TransitionKey key) {
     return LedgerSection.read(cib.status()).stream()
         .filter(intent -> intent.key().equals(key))
         .findFirst();
   }
 
-  /** The node whose history has a result: a remote one, or else this one. */
+  /** The node whose history gets a result: a remote node, or else this node. */
   static NodeName nodeOf(Element result, NodeName self) {
     return result.children().getFirst().attribute("on_node").map(NodeName::new).orElse(self);
   }

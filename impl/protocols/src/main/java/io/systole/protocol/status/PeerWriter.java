@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 /** Writes the DC's decisions about its peers into the CIB and the node attributes. */
 final class PeerWriter {
 
-  /** When a node was unfenced. The scheduler reads it. */
+  /** The attribute with the time when a node was unfenced. The scheduler reads it. */
   private static final String UNFENCED = "#node-unfenced";
 
-  /** Why a node is held back: how often it was fenced. */
+  /** The attribute of a node that is held back. Its value is how often the node was fenced. */
   static final String HOLD = "fencing-hold";
 
   private PeerWriter() {}
@@ -71,7 +71,7 @@ final class PeerWriter {
         new PlannerEvent.AttributeWanted(new NodeAttribute(node, name), value));
   }
 
-  /** A machine that only a fence device knows gets no state. */
+  /** The edits for a fenced node. A host that only a fence device knows gets no state. */
   private static ImmutableList<CibEdit> fenced(Cib cib, NodeIds ids, NodeName node) {
     return NodeIds.isListed(cib, node) || cib.nodeState(node).isPresent()
         ? NodeStates.fenced(ids.of(cib, node), node)

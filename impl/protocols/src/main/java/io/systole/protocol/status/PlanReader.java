@@ -32,19 +32,19 @@ import java.util.stream.Stream;
 /**
  * Reads the scheduler's answer, and the actions of a plan.
  *
- * @param graph empty if the plan has ended with this action. It waits for each fencing
+ * @param graph the running plan; empty if it has ended with this action, which is never a fencing
  * @param transition the number of the plan
- * @param coordinator names the DC and its epoch in the keys of orders
+ * @param coordinator the text that identifies the DC and its epoch in the keys of orders
  */
 public record PlanReader(
     StatusState status, Optional<TransitionGraph> graph, long transition, String coordinator) {
 
-  /** The attributes from which the scheduler reads by which devices a node was unfenced. */
+  /** The node attributes that record for the scheduler which devices have unfenced a node. */
   private static final ImmutableMap<String, String> DIGESTS =
       ImmutableMap.of(
           "#digests-all", "CRM_meta_digests_all", "#digests-secure", "CRM_meta_digests_secure");
 
-  /** The answer to {@link PlannerEffect.ReadPlan}. */
+  /** Parses the graph, and returns the answer to {@link PlannerEffect.ReadPlan}. */
   public static PlannerEvent read(PlannerEffect.ReadPlan plan, OptionValues options) {
     try {
       return new PlannerEvent.PlanRead(
@@ -57,8 +57,8 @@ public record PlanReader(
 
   /**
    * Returns the delay until the next plan if nothing happens: until the graph's recheck time, and
-   * at most the cluster's recheck interval. Both times of the scheduler come from one clock, so a
-   * wrong clock does not matter.
+   * at most the cluster's recheck interval. The recheck time and the plan's time come from one
+   * clock, so a wrong clock does not matter.
    */
   private static Optional<Duration> recheckAfter(PlannerEffect.ReadPlan plan, OptionValues options)
       throws GraphException {
@@ -74,7 +74,7 @@ public record PlanReader(
     return new PlannedAction(action.id(), action.key(), action.element().has(LedgerMarks.REPLANS));
   }
 
-  /** An action that has all its inputs. */
+  /** The task for an action whose inputs are complete. */
   public PlanTask task(GraphAction action) {
     if (action.kind() == ActionKind.PSEUDO) {
       return action
@@ -94,7 +94,7 @@ public record PlanReader(
       return new PlanTask.Await(
           action.element().attribute(LedgerMarks.INTENT).flatMap(TransitionKey::parse));
     }
-    // The cluster's own actions are about the node, whoever could reach it.
+    // A cluster action concerns its target node, not the node that would relay operations there.
     NodeName node = action.node().or(action::performer).orElseThrow();
     String resource = action.element().child("primitive").map(Element::id).orElse("");
     Task task = action.task();

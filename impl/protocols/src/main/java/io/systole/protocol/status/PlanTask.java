@@ -14,7 +14,7 @@ public sealed interface PlanTask {
   /**
    * An operation of a resource.
    *
-   * @param connects the remote node that it connects to, unless the CIB has that node as fenced
+   * @param connects the remote node that the operation connects to, unless the CIB has it as fenced
    */
   record Operate(OrderRequest request, Optional<NodeName> connects) implements PlanTask {}
 
@@ -29,23 +29,23 @@ public sealed interface PlanTask {
 
   record Shutdown(NodeName node) implements PlanTask {}
 
-  /** Entries of the ledger are not needed any more. A plain pseudo action has none. */
+  /** Remove ledger entries that are no longer needed. A plain pseudo action has no keys. */
   record Release(ImmutableList<TransitionKey> keys) implements PlanTask {}
 
   /** A change of the CIB. */
   sealed interface Edit extends PlanTask {}
 
-  /** The machine of a guest node has stopped. */
+  /** Forget the state of a guest node whose virtual machine has stopped. */
   record ForgetGuest(NodeName guest) implements Edit {}
 
   record ClearFailures(NodeName node, String resource) implements Edit {}
 
-  /** These duties replace the stored ones. */
+  /** Replace the stored duties. */
   record StoreDuties(ImmutableList<Duty> duties) implements Edit {}
 
-  /** These duties are done. */
+  /** Remove the duties that are done. */
   record EndDuties(ImmutableList<Duty> duties) implements Edit {}
 
-  /** The action ends as soon as the edit waits in the queue. */
+  /** Delete a resource's history on a node. The action ends as soon as the edit is queued. */
   record ForgetResource(NodeName node, String resource) implements Edit {}
 }

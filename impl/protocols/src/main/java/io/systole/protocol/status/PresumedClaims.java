@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The claims that an executor cannot report, for a DC that may lack the last writes of the ledger.
- * Probes end them.
+ * Presumes the claims that an executor cannot report, for a DC that may lack the last writes of the
+ * ledger. Probes end these claims.
  *
  * <p>Spec: {@code Forgotten}, {@code Arrivals} and {@code IsUnexpectedGuest} of ClaimReadings.
  */
@@ -47,7 +47,7 @@ record PresumedClaims(Cib cib, long nowSeconds) {
     return claims;
   }
 
-  /** An executor does not see a migration arrive, and the source may have forgotten it. */
+  /** Claims for possible migrations: the target sees no arrival, and the source may forget. */
   List<Claim> arrived(Allowances allowed, Iterable<NodeName> nodes) {
     List<Claim> claims = new ArrayList<>();
     if (allowed.targets().isEmpty()) {
@@ -69,8 +69,9 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   }
 
   /**
-   * The unconnected guests whose machine is found, but is unknown to the stored ledger. That ledger
-   * has dropped their claims, if a lost node had the machine.
+   * The unconnected guest nodes whose virtual machine was found, but is unknown to the stored
+   * ledger. If the virtual machine ran on a lost node, the stored ledger has dropped the guest's
+   * claims.
    */
   List<NodeName> unexpectedGuests(Surroundings around, List<Claim> found) {
     Set<String> unexpected = new TreeSet<>();
@@ -82,7 +83,7 @@ record PresumedClaims(Cib cib, long nowSeconds) {
         .toList();
   }
 
-  /** A remote node runs nothing that has to start before its connection. No guest has another. */
+  /** A remote node runs nothing that must start before its connection. Guests don't nest. */
   private static boolean mayBeOn(Allowances allowed, String id, NodeName node) {
     Set<String> first = allowed.awaited().get(Claim.spelling(node));
     return first == null
@@ -91,7 +92,7 @@ record PresumedClaims(Cib cib, long nowSeconds) {
                 && allowed.machines().containsValue(id)));
   }
 
-  /** A container is probed for its one resource at each connection. */
+  /** Whether the node is a bundle's container. Its one resource is probed at each connection. */
   private boolean isReplica(NodeName node) {
     return NodeDefinition.all(cib.configuration()).stream()
         .filter(one -> !one.bundle().isEmpty())

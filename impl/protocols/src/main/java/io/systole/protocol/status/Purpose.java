@@ -4,9 +4,9 @@ package io.systole.protocol.status;
 public enum Purpose {
   /** Results of this node's operations. */
   RESULTS(false),
-  /** Results that wait for further ones, to share one change of the CIB. */
+  /** Results that wait for further results, to share one change of the CIB. */
   GATHERED(false),
-  /** The whole history of this node, before it confirms. */
+  /** The whole history of this node, which is written before the node confirms its join. */
   HISTORY(false),
   /** Nodes that are new in the configuration; refused without quorum. */
   CONFIGURATION(true),
@@ -14,7 +14,7 @@ public enum Purpose {
   STATES(true),
   /** The expected state of a leaving node, which is written before the node is ordered to leave. */
   SHUTDOWN(true),
-  /** The ledger of operations. No plan waits for it, since the DC has the newest entries. */
+  /** The ledger of operations. No plan waits for these edits: the DC has the newest entries. */
   LEDGER(true),
   /** Other status entries that the DC keeps up to date. */
   UPKEEP(true);
@@ -25,12 +25,12 @@ public enum Purpose {
     this.ofDc = ofDc;
   }
 
-  /** Whether only the DC of the round may want this. */
+  /** Whether only the DC of the round may propose such edits. */
   public boolean isOfDc() {
     return ofDc;
   }
 
-  /** Whether the next plan has to see this. */
+  /** Whether the next plan has to see such edits. */
   public boolean precedesPlan() {
     return ofDc && this != LEDGER;
   }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads and writes the fencing of remote and guest nodes. They come back without a new epoch, so
- * only the CIB records a fencing, until the next connection.
+ * Reads and writes the fencing of remote and guest nodes. These nodes come back without a new
+ * epoch, so only the CIB records their fencing, until the next connection.
  */
 public final class RemoteFencing {
 
@@ -40,10 +40,7 @@ public final class RemoteFencing {
         .build();
   }
 
-  /**
-   * Erases a node's history, attributes and claims: it was fenced, or a guest's machine has
-   * stopped.
-   */
+  /** Erases the history, attributes and claims of a fenced remote node or a stopped guest. */
   static List<StatusEffect> forget(String id, NodeName node) {
     return List.of(
         StatusEffect.upkeep(ImmutableList.of(HistoryEdits.dropAll(id))),

@@ -20,15 +20,15 @@ import java.util.function.Consumer;
 
 /** Writes a remote node's {@code <node_state>}, on the node that holds the connection. */
 record RemoteNodeWriter(Cib cib, NodeIds ids) {
-  /** The cluster node that has connected last. */
+  /** The attribute that names the cluster node that has connected last. */
   static final String HOST = NodeState.HOST;
 
-  /** The transition key of the start that has dropped the history. */
+  /** The attribute with the transition key of the connection start that dropped the history. */
   static final String STARTED_BY = "connection_key";
 
   static final String HISTORY = "remote-node";
 
-  /** An order with what the executor needs to continue the numbers of a remote node's calls. */
+  /** Adds a remote node's last call id to an order, so the executor continues the numbering. */
   static Element numbered(Cib cib, Element operation) {
     Optional<NodeName> node =
         RemoteConnections.target(operation)
@@ -45,10 +45,10 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
   }
 
   /**
-   * The edits that go with a result, if it is that of a connection. The result of a new connection
+   * The additional edits for the result of a connection resource. The result of a new connection
    * has the remote node's claims, in a {@link #HISTORY}.
    *
-   * @param effects receives the purge of a disconnected node's attributes
+   * @param effects the receiver of the purge of a disconnected node's attributes
    */
   ImmutableList<CibEdit> after(Element result, Consumer<StatusEffect> effects) {
     Optional<NodeName> node = nodeOf(result).filter(one -> !ids.isMember(one));
@@ -81,10 +81,10 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
   }
 
   /**
-   * The edits that bring the CIB up to date with an executor's whole history. That of a remote node
-   * is merged: the operations before a hand-over are only in the CIB.
+   * The edits that bring the CIB up to date with an executor's whole history. A remote node's
+   * history is merged, because only the CIB has the operations from before the connection moved.
    *
-   * @param effects receives purges, and the failures that the executor has to forget
+   * @param effects the receiver of purges, and of the failures that the executor has to forget
    */
   ImmutableList<CibEdit> reconciled(Element told, Consumer<StatusEffect> effects) {
     ImmutableMap<String, Element> known = SeenResult.resources(cib.nodeState(ids.self()));
@@ -135,7 +135,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
     return Lists.transform(resources, one -> HistoryEdits.add(ids.of(cib, node), node, one));
   }
 
-  /** A node that counts as fenced has run an agent: its next loss needs a fencing again. */
+  /** Clears the fenced mark of a node that has run an agent, so that its next loss is fenced. */
   Optional<CibEdit> alive(NodeName node, Element result) {
     return last(result)
         .filter(entry -> new OperationRecord(entry).isDone() && RemoteFencing.isFenced(cib, node))
@@ -160,9 +160,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         .toList();
   }
 
-  /**
-   * Marks the node as down. The stop after a hand-over does not, even before the new host connects.
-   */
+  /** Marks the node as down, unless its connection has migrated, even if not yet reconnected. */
   private ImmutableList<CibEdit> disconnected(NodeName node, Consumer<StatusEffect> effects) {
     if (!isHost(node) || hasHandedOver(node)) {
       return ImmutableList.of();
@@ -186,7 +184,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         .isPresent();
   }
 
-  /** The node that a resource connects to, if it is a connection. */
+  /** The remote node that a resource connects to, if the resource is a connection. */
   static Optional<NodeName> nodeOf(Element resource) {
     return Optional.of(resource)
         .filter(RemoteConnections::isConnection)

@@ -6,7 +6,7 @@ import java.util.Optional;
  * The facts of a node's replica that the status of every node shows.
  *
  * @param waiting the operations and commands whose changes wait for a term
- * @param setAside the versions of configurations that have lost, until somebody dismisses them
+ * @param setAside the versions of configurations that were set aside, until they are dismissed
  */
 public record ReplicaNotices(Optional<String> waiting, Optional<String> setAside) {
 

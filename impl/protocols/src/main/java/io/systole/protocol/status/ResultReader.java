@@ -73,7 +73,7 @@ public record ResultReader(StatusState status) {
         device, failedOn, results.stream().anyMatch(SeenResult::leftItStarted), facts);
   }
 
-  /** The running plan states which failures are fatal. Without a plan, the cluster options do. */
+  /** The context of results. The running plan, or else the options, define the fatal failures. */
   public ResultFacts facts(NodeName dc, Optional<TransitionGraph> plan) {
     return new ResultFacts(
         dc,

@@ -109,7 +109,7 @@ final class RoundRecord {
     }
     for (Element state : cib.status().children(NodeState.TAG)) {
       NodeStates.name(state)
-          // A member may have taken the state over, under its own name.
+          // A member with another name may have taken over the id of this state.
           .filter(_ -> !taken.contains(state.id()))
           .filter(node -> !ids.members().contains(node) && !new NodeState(state).isRemote())
           .ifPresent(node -> {
@@ -121,7 +121,7 @@ final class RoundRecord {
           });
     }
     NodeStates.obstacle(cib, self, ids.self(), round.obstacle()).ifPresent(edits::add);
-    // A node that was never seen has no state. Without one it would be fenced again.
+    // A fenced node that was never seen has no state yet, and would be fenced again without one.
     standings.forEach((node, standing) -> {
       if (standing == Standing.FENCED
           && !ids.members().contains(node)
@@ -135,8 +135,8 @@ final class RoundRecord {
   }
 
   /**
-   * The scheduler does not fence a node that is shutting down. A node that takes no orders may not
-   * complete its shutdown, so its attributes go.
+   * The edits for a node's standing. A node that takes no orders loses its attributes: it may not
+   * complete a shutdown, and the scheduler does not fence a node that is shutting down.
    */
   private static List<CibEdit> state(Cib cib, String id, NodeName node, Standing standing) {
     List<CibEdit> presumed = NodeStates.presumedMember(cib, id, node).stream().toList();
@@ -158,8 +158,8 @@ final class RoundRecord {
   }
 
   /**
-   * Only a node that was fenced or has left in order loses them. Any other may work on beyond a
-   * split, also without fencing, and a purge would reach it when the parts meet again.
+   * Only a node that was fenced or has shut down cleanly loses its attributes. Any other node may
+   * still work in another partition, and a purge would reach it when the partitions merge.
    */
   private static boolean losesAttributes(Cib cib, Element state, NodeName node, Standing standing) {
     return standing == Standing.FENCED

@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The facts of the DC that the scheduler receives in place of those in the CIB, which may be older.
+ * The DC's current facts, which replace the CIB's possibly older copies in the scheduler's input.
  *
  * @param quorumLost whether a quorum was lost rather than not yet reached. Only then may the policy
  *     {@code fence} act

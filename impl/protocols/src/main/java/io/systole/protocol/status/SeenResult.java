@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * An entry of a node's history in the CIB.
  *
- * @param resource the id under which the node's executor knows it
+ * @param resource the id under which the node's executor knows the resource
  * @param operation the {@code <lrm_rsc_op>}
  */
 public record SeenResult(NodeName node, String resource, Element operation) {
@@ -67,19 +67,19 @@ public record SeenResult(NodeName node, String resource, Element operation) {
     return record().isAsExpected();
   }
 
-  /** Whether it is the resource's last operation, and a start that has succeeded. */
+  /** Whether this entry is the resource's last operation, and a successful start. */
   boolean leftItStarted() {
     return operation.id().equals(resource + "_last_0")
         && record().task() == Task.START
         && operation.attribute("rc-code", "").equals("0");
   }
 
-  /** When the result came about, in seconds since 1970; empty if it is not known. */
+  /** The time of the result, in seconds since 1970; empty if unknown. */
   Optional<String> at() {
     return operation.attribute("last-rc-change").filter(text -> !text.isEmpty());
   }
 
-  /** The same for all entries that one run of an agent left. */
+  /** A key that is equal for all entries that one run of an agent has left. */
   String run() {
     return node
         + " "
@@ -92,22 +92,22 @@ public record SeenResult(NodeName node, String resource, Element operation) {
         + operation.attribute("last-rc-change", "");
   }
 
-  /** Whether it is the entry that keeps a resource's last failure. */
+  /** Whether the entry is the one that keeps a resource's last failure. */
   static boolean isFailureEntry(Element operation) {
     return operation.id().endsWith("_last_failure_0");
   }
 
-  /** Whether it is the entry of a recurring operation, and not that of its failure. */
+  /** Whether the entry is that of a recurring operation, and not a failure entry. */
   static boolean recurs(Element operation) {
     return !operation.attribute("interval", "0").equals("0") && !isFailureEntry(operation);
   }
 
-  /** Whether the executor has ended the resource's recurring operations before this entry's. */
+  /** Whether the executor cancels a resource's recurring operations before this operation. */
   static boolean endsRecurring(Element entry, boolean ofConnection) {
     return OperationKey.once(entry.attribute("operation", "")).endsRecurring(ofConnection);
   }
 
-  /** The number of the executor's call; a later one has a greater one. */
+  /** The executor's call id of an entry. A later call has a greater id. */
   static int callOf(Element operation) {
     return new OperationRecord(operation).callId();
   }

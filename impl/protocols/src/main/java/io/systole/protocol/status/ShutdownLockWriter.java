@@ -13,10 +13,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Notes in a node's history which resources wait for it after it was shut down in order (Pacemaker
- * Explained, cluster options, {@code shutdown-lock}). The scheduler sends the start time of the
- * lock with the order to stop the resource. The lock ends when the resource does anything else on
- * the node.
+ * Records in a node's history which resources stay locked to the node after its clean shutdown
+ * (Pacemaker Explained, cluster options, {@code shutdown-lock}). The scheduler sends the start time
+ * of the lock with the order to stop the resource. The lock ends when the resource does anything
+ * else on the node.
  */
 final class ShutdownLockWriter {
 
@@ -26,11 +26,11 @@ final class ShutdownLockWriter {
   private ShutdownLockWriter() {}
 
   /**
-   * The result of an operation with the lock that comes of it.
+   * The result of an operation, with the shutdown lock set or cleared.
    *
    * @param result an {@code <lrm_resource>}
-   * @param asked the lock that its order has asked for
-   * @param known what the CIB has of the resource on the node
+   * @param asked the lock that the operation's order has requested
+   * @param known the resource's history on the node, as the CIB has it
    */
   static Element written(Element result, Optional<String> asked, Optional<Element> known) {
     if (asked.isPresent() && !runs(result)) {
@@ -41,8 +41,8 @@ final class ShutdownLockWriter {
   }
 
   /**
-   * An executor's whole history with the locks that the CIB has: the node is back, and they last. A
-   * locked resource that the executor has forgotten has no entries, so it is probed.
+   * An executor's whole history plus the CIB's locks, which outlast the node's return. A locked
+   * resource that the executor has forgotten has no entries, so it is probed.
    */
   static Element kept(Element history, Optional<Element> known) {
     ImmutableMap<String, Element> resources = SeenResult.resources(known);
@@ -60,7 +60,7 @@ final class ShutdownLockWriter {
             .toList());
   }
 
-  /** The node probes a resource when it is back, before it starts it. */
+  /** Whether a probe found the resource stopped. A returned node probes before any start. */
   private static boolean foundNothing(Element result) {
     return RemoteNodeWriter.last(result)
         .filter(entry ->

@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 /** Reads from the histories which node holds which resource. Spec: {@code ClaimReadings}. */
 public record SightingReader(Cib cib, long nowSeconds) {
 
-  /** The present state of a resource on a node, if it can have a claim. */
+  /** The current state of a resource on a node, if the resource can have a claim. */
   public Optional<LedgerEvent> seen(NodeName node, String resource, Optional<TransitionKey> key) {
     return SeenResult.resource(cib.nodeState(node), resource)
         .flatMap(history -> sighting(node, history))
         .map(sighting -> new LedgerEvent.ResourceSeen(sighting, key));
   }
 
-  /** The claims that remote nodes have reported without any result, when they were connected. */
+  /** The claims that remote nodes have reported on connecting, for resources without a result. */
   public List<LedgerEvent> reported() {
     return NodeStates.remote(cib).values().stream()
         .flatMap(state -> sightings(state, history -> history.children().isEmpty()))

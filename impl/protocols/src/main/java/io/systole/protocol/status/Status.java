@@ -36,7 +36,7 @@ import java.util.Set;
  *
  * <p>Spec: {@code StatusNode}.
  *
- * @param watchdogTimeout after which this node's watchdog resets it; zero if it has none
+ * @param watchdogTimeout the timeout of this node's watchdog; zero without a watchdog
  * @param ownOptions the options that the cluster sets itself, such as {@code dc-version}
  * @param places how many operations this node runs at once, unless the cluster sets a limit
  */
@@ -129,8 +129,8 @@ public record Status(
     Cib after = changed.cib();
     NodeIds ids = changed.ids();
     draft.set(draft.state().holding(after, changed.nowSeconds()));
-    // The executor answers before the node has the cluster's CIB. So the waiting results may have
-    // an id that belongs to another node there.
+    // The executor answers before the node has the cluster's CIB. So the waiting results may have a
+    // node id that belongs to another node in the cluster's CIB.
     if (changed.editsWait()
         && !draft.state().replica().synchronised()
         && !ids.ofMember(before, self).equals(ids.ofMember(after, self))) {
@@ -189,7 +189,7 @@ public record Status(
       draft.emit(
           new StatusEffect.Plan(new PlannerEvent.AttributeSeen(new NodeAttribute(node, name))));
     }
-    // The DC purges the attributes of a node that it takes for down, so a node repeats its own.
+    // The DC purges the attributes of a node that seems down, so the node sets its faults again.
     if (node.equals(self) && FaultAttributes.wanted(draft.state()).containsKey(name)) {
       reportFaults(draft);
     }

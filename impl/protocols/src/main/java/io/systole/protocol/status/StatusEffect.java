@@ -16,7 +16,7 @@ import java.util.Optional;
 /** The outputs of {@link Status}. */
 public sealed interface StatusEffect {
 
-  /** Propose edits. The subject is the node that they are about, or empty. */
+  /** Propose edits. The subject is the node that the edits are about, or empty. */
   record Propose(Purpose purpose, String subject, ImmutableList<CibEdit> edits)
       implements StatusEffect {}
 
@@ -49,7 +49,7 @@ public sealed interface StatusEffect {
   /** An event for the ledger. */
   record UpdateLedger(LedgerEvent event) implements StatusEffect {}
 
-  /** Pass a new result to the planner and the ledger. An earlier one may have ended the plan. */
+  /** Pass a new result to the planner and the ledger. An earlier result may have ended the plan. */
   record PassResult(SeenResult result) implements StatusEffect {}
 
   /** The CIB has the end of a notification. */
@@ -62,10 +62,10 @@ public sealed interface StatusEffect {
 
   record PushDevices(Epoch epoch, Element devices) implements StatusEffect {}
 
-  /** The fencer has received devices with which the fencing of absent nodes may succeed. */
+  /** Retry the fencing of absent nodes, because the fencer has received corrected devices. */
   record FenceAgain(ImmutableSortedSet<NodeName> absent, boolean plannable)
       implements StatusEffect {}
 
-  /** A disk has failed. Its node has some time before the DC reviews the term. */
+  /** A disk has failed. Start the grace period after which the DC reviews the term. */
   record StartDiskGrace() implements StatusEffect {}
 }

@@ -31,8 +31,8 @@ public sealed interface StatusEvent {
    * @param confirmed whether this node has completed its join. Before that, the CIB may come from
    *     another partition, which has never seen this node's results
    * @param editsWait whether edits of this node wait to be proposed
-   * @param members of the round, if this node is its DC
-   * @param expected present if this node is the DC, and the CIB has the states of its members
+   * @param members the members of the round, if this node is its DC
+   * @param expected the known causes of changes; only on a DC whose members' states are in the CIB
    */
   record CibChanged(
       Cib cib,
@@ -49,7 +49,7 @@ public sealed interface StatusEvent {
    *
    * @param fenced the nodes that were fenced in this round
    * @param stopping the resources whose stop is under way
-   * @param notifications those that are under way
+   * @param notifications the notifications that are under way
    */
   record Expected(
       ImmutableSortedSet<NodeName> fenced,
@@ -59,10 +59,10 @@ public sealed interface StatusEvent {
   record ReplicaChanged(boolean synchronised) implements StatusEvent {}
 
   /**
-   * Other changes wait for a fencing now.
+   * The set of changes that wait for a fencing has changed.
    *
-   * @param cib the configuration as it would be after them
-   * @param fencer present if the fencer takes devices
+   * @param cib the configuration as it would be after the waiting changes
+   * @param fencer the event that sends the devices, if the fencer accepts devices now
    * @param unreachable the cluster nodes outside the view, if this node is the DC
    */
   record ChangesHeld(
@@ -81,10 +81,10 @@ public sealed interface StatusEvent {
       implements StatusEvent {}
 
   /**
-   * A node attribute has a new value, or none.
+   * A node attribute was set or removed.
    *
    * @param leading whether this node leads a round
-   * @param dc whether that round is complete
+   * @param dc whether this node is the DC of a complete round
    */
   record AttributeChanged(
       NodeName node, String name, Optional<String> value, boolean leading, boolean dc)
@@ -140,7 +140,7 @@ public sealed interface StatusEvent {
 
   // After each event.
 
-  /** The fencer takes devices under this epoch. */
+  /** The fencer can accept devices under this epoch. */
   record DevicesDue(Epoch epoch, boolean quorate) implements StatusEvent {}
 
   /** This node is the DC of these members, and the CIB has all its earlier edits. */

@@ -15,13 +15,13 @@ import java.util.Optional;
 /**
  * The controller's copy of the CIB and of the node attributes.
  *
- * @param cib the newest that the CIB manager sent
- * @param cibAtSeconds when it arrived, since 1970
+ * @param cib the newest CIB that the CIB manager has sent
+ * @param cibAtSeconds when the CIB arrived, since 1970
  * @param replica the state of the CIB manager
  * @param daemonFault why this controller has left its groups
  * @param attributes all node attributes; empty while the attribute manager has not sent them
- * @param pushed the devices last sent to the fencer. If empty, they are looked up and sent anew
- * @param capacity of the DC's round
+ * @param pushed the devices last sent to the fencer. If empty, they are looked up and sent again
+ * @param capacity the limits of operations in the DC's round
  */
 @RecordBuilder
 public record StatusState(
@@ -45,11 +45,11 @@ public record StatusState(
           Capacity.NONE);
 
   /**
-   * This node's CIB manager.
+   * The state of this node's CIB manager.
    *
-   * @param synchronised whether it takes changes
+   * @param synchronised whether the CIB manager accepts changes
    * @param held the configuration as it would be after the changes that wait for a fencing
-   * @param disk why it can't store the CIB
+   * @param disk why the CIB manager can't store the CIB
    */
   @RecordBuilder
   public record Replica(
@@ -64,7 +64,7 @@ public record StatusState(
    * The devices that were sent to the fencer.
    *
    * @param from the CIB in which the devices were last looked up
-   * @param atSeconds the time for which its rules were evaluated
+   * @param atSeconds the time for which the CIB's rules were evaluated
    * @param quorate whether this node had quorum, without which it has no watchdog device
    * @param dated whether the configuration has a rule about the time
    */
@@ -74,15 +74,15 @@ public record StatusState(
   /**
    * Identifies a list of devices.
    *
-   * @param digest of the whole message, with parameters and levels
+   * @param digest the digest of the whole message, with parameters and levels
    */
   public record Devices(ImmutableList<String> ids, Digest digest) {}
 
   /**
    * The limits of operations.
    *
-   * @param reported by the members in this round
-   * @param limits those of the last plan
+   * @param reported the limits that the members have reported in this round
+   * @param limits the limits of the last plan
    * @param nowSeconds the time of the last plan, change of the CIB or fencing; for display only
    */
   @RecordBuilder
@@ -114,7 +114,7 @@ public record StatusState(
         .withCapacity(capacity.withNowSeconds(nowSeconds));
   }
 
-  /** Sets or removes an attribute, unless the attribute manager has yet to send all of them. */
+  /** Sets or removes an attribute. Does nothing until the attribute manager has sent all values. */
   StatusState withAttribute(NodeName node, String name, Optional<String> value) {
     ImmutableSortedMap<String, String> own =
         value.isPresent()

@@ -18,16 +18,16 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Whether a history shows that nothing runs on a node. An unclear history does not show that. */
+/** Decides whether a history proves that nothing runs on a node. An unclear history does not. */
 final class StoppedResources {
   private static final String DISCOVERY = "resource-discovery";
 
-  /** The results of a probe: invalid parameter, not installed, not running. */
+  /** A probe's exit codes for absence: invalid parameter, not installed, not running. */
   private static final ImmutableSet<String> NOTHING_FOUND = ImmutableSet.of("2", "5", "7");
 
   private StoppedResources() {}
 
-  /** Each resource was last seen stopped on a remote node, or is kept away without a probe. */
+  /** Whether each resource was last seen stopped on a remote node, or is banned without a probe. */
   static boolean areAllOn(Cib cib, NodeName node) {
     Map<String, Element> history = SeenResult.resources(cib.nodeState(node));
     return history.values().stream().allMatch(StoppedResources::isStopped)
@@ -50,14 +50,14 @@ final class StoppedResources {
     return active.stream().filter(history -> !isAmong(history.id(), probed)).toList();
   }
 
-  /** Unique instances and the containers of a bundle have ids that are made from another. */
+  /** Unique clone instances and bundle containers have ids derived from a configured id. */
   private static boolean isAmong(String history, Set<String> configured) {
     return configured.contains(history)
         || configured.contains(
             history.replaceFirst("(:\\d+|-(docker|podman|rkt)-\\d+|-ip-.*)$", ""));
   }
 
-  /** A location with {@code resource-discovery=never} counts only if it is {@code trusted}. */
+  /** The resources probed on a node. {@code resource-discovery=never} counts only if trusted. */
   private static Stream<Element> probed(Cib cib, NodeName node, Predicate<Element> trusted) {
     Set<String> unprobed = unprobed(cib, node, trusted);
     return cib.section(CibSection.RESOURCES).children().stream()
@@ -66,7 +66,7 @@ final class StoppedResources {
         .filter(StoppedResources::mayRunThere);
   }
 
-  /** Only constraints count that name one resource and one node. */
+  /** The resources not probed on a node. Only constraints with one resource and one node count. */
   private static Set<String> unprobed(Cib cib, NodeName node, Predicate<Element> trusted) {
     Set<String> resources = new TreeSet<>();
     cib.section(CibSection.RESOURCES).children().stream()

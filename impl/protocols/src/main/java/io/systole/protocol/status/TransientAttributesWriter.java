@@ -78,7 +78,7 @@ final class TransientAttributesWriter {
     return edits.build();
   }
 
-  /** The first set of attributes, and the first of utilization. */
+  /** The first {@code <instance_attributes>} and the first {@code <utilization>} of a state. */
   private static List<Element> sets(Optional<Element> state) {
     return Stream.of("instance_attributes", "utilization")
         .flatMap(set -> state.flatMap(it -> it.at(NodeState.TRANSIENT, set)).stream())
@@ -104,7 +104,7 @@ final class TransientAttributesWriter {
     return "status-" + id + "-" + inId(attribute);
   }
 
-  /** The name with all that may not stand in an id as hexadecimal digits between points. */
+  /** Escapes a name for use in an id: a special character becomes its hex code between dots. */
   private static String inId(String name) {
     StringBuilder id = new StringBuilder();
     for (int i = 0; i < name.length(); i++) {

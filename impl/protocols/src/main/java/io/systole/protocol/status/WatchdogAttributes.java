@@ -22,9 +22,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Reads and writes the node attributes that describe each node's watchdog. A node reports its own
- * as transient attributes. The DC copies them into the configuration, because the transient
- * attributes of a lost node are gone just when they are needed.
+ * Reads and writes the node attributes that describe each node's watchdog. A node reports its
+ * watchdog in transient attributes. The DC copies them into the configuration, because the
+ * transient attributes of a lost node are gone just when they are needed.
  */
 final class WatchdogAttributes {
 
@@ -78,7 +78,8 @@ final class WatchdogAttributes {
         edits.add(record(ids.of(status.cib(), node), node, RESET_TIME, resetTime));
       }
     });
-    // A refusal does not clear the option: the scheduler would stop managing all resources.
+    // A refused watchdog does not clear the option: the scheduler would stop managing all
+    // resources.
     boolean any =
         timeouts.values().stream()
             .anyMatch(
@@ -98,7 +99,7 @@ final class WatchdogAttributes {
         true);
   }
 
-  /** The node attribute as the configuration has it. */
+  /** The value of a node attribute in the configuration, by node. */
   private static ImmutableSortedMap<NodeName, String> recorded(StatusState status, String name) {
     TreeMap<NodeName, String> recorded = new TreeMap<>();
     for (Element node : status.cib().section(CibSection.NODES).children("node")) {

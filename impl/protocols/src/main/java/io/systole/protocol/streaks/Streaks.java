@@ -10,9 +10,9 @@ import io.systole.kernel.Step;
 import java.util.function.UnaryOperator;
 
 /**
- * Counts the fencings of each node since it has last worked, however long they take. A node has not
- * worked between two fencings if it has not joined, or if the stop of a resource has failed that
- * never ran there meanwhile. Spec: {@code StreaksNode}.
+ * Counts the fencings of each node since the node last worked, however long the fencings take. A
+ * node has not worked between two fencings if it did not join, or if it failed to stop a resource
+ * that never ran there meanwhile. Spec: {@code StreaksNode}.
  */
 public final class Streaks implements Machine<Streaks.State, Streaks.Event, Streaks.Effect> {
 
@@ -28,11 +28,11 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
   }
 
   /**
-   * The fencings in a row, and the time since the last one.
+   * The consecutive fencings of a node, and its activity since the last fencing.
    *
-   * @param ran the resources that have been active since
-   * @param worked whether the node's last history shows that it has worked. The value outlasts the
-   *     erasure of that history
+   * @param ran the resources that have been active since the last fencing
+   * @param worked whether the node's last history shows that the node has worked. The value
+   *     outlasts the erasure of that history
    */
   public record Streak(
       int length, String finished, ImmutableSortedSet<String> ran, boolean worked) {}
@@ -45,11 +45,11 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
   /**
    * A fencing that the cluster has requested has succeeded.
    *
-   * @param finished its time. Requests that one reset has answered have the same, and count once
+   * @param finished the end time. Requests that one reset has answered share it, and count once
    */
   public record Fenced(NodeName node, String finished) implements Event {}
 
-  /** The history shows these resources as active, and these with a failed stop. */
+  /** A node's history shows the {@code active} resources, and failed stops of {@code unstopped}. */
   public record HistoryChanged(
       NodeName node, ImmutableSortedSet<String> active, ImmutableSortedSet<String> unstopped)
       implements Event {}
@@ -67,7 +67,7 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
     return switch (event) {
       case Fenced fenced -> fenced(state, fenced);
       case HistoryChanged changed -> change(state, changed.node(), last -> after(last, changed));
-      // A history may change once more between a fencing and its erasure.
+      // A history may change once more between a fencing and the erasure of the history.
       case HistoryErased(NodeName node) ->
           change(
               state,

@@ -1,4 +1,4 @@
-/** The count of fencings in a row, by which a node is held back. */
+/** Counts consecutive fencings. The count decides whether a node is put in standby. */
 @NullMarked
 package io.systole.protocol.streaks;
 

@@ -2,10 +2,10 @@ package io.systole.protocol.transition;
 
 /** The status of an action. An action without a status waits for its inputs. */
 public enum ActionStatus {
-  /** Begun; its end is awaited. */
+  /** The action has begun and not ended. */
   STARTED,
-  /** Ended as wanted, so that what depends on it may begin. */
+  /** The action has ended as expected, so the actions that depend on it may begin. */
   CONFIRMED,
-  /** Ended otherwise, or not in time. */
+  /** The action has ended with an unexpected result, or not in time. */
   FAILED
 }

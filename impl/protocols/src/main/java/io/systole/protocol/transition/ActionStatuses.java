@@ -16,16 +16,16 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The status of the actions that have begun, by id. It is a value, equal to any map with the same
- * entries. Its indexes make a change cost as much as the action has links, whatever the size of the
- * graph.
+ * The status of the actions that have begun, by id. The object is immutable, and equal to any map
+ * with the same entries. With its indexes, the cost of a change depends on the action's number of
+ * links, not on the size of the graph.
  */
 public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionStatus> {
   private final Wiring wiring;
   private final PSortedMap<Integer, ActionStatus> status;
   private final Indexes indexes;
 
-  /** The classes of synapse that decide whether one with confirmed inputs may begin. */
+  /** A synapse's kind: whether it ends at once (a point), and only reports finished work. */
   enum Lane {
     POINT,
     WORK,
@@ -48,13 +48,13 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
     }
   }
 
-  /** By the id of an action, the places in the graph's list of its synapse and of its followers. */
+  /** By action id, the list positions of its synapse and of the synapses that wait for it. */
   private record Wiring(
       List<Synapse> synapses,
       ImmutableListMultimap<Integer, Integer> places,
       ImmutableListMultimap<Integer, Integer> followers) {
 
-    /** Sorts synapses by lane, then by place. */
+    /** A sort key for synapses: by lane, then by position in the graph's list. */
     int rank(Lane lane, int place) {
       return ((lane.reports() ? 2 : 0) + (lane.endsAtOnce() ? 1 : 0)) * synapses.size() + place;
     }
@@ -68,7 +68,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
    * The indexes derived from the statuses.
    *
    * @param ready the ranks of the synapses that have all inputs and have not begun
-   * @param arrived by place, how many inputs are confirmed
+   * @param arrived by the position of a synapse, how many of its inputs are confirmed
    * @param foreign whether an action has begun that the graph lacks
    * @param early whether an action has begun without all its inputs
    */
@@ -86,7 +86,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
     this.indexes = indexes;
   }
 
-  /** Before the first action. */
+  /** The statuses before any action has begun. */
   static ActionStatuses of(TransitionGraph graph) {
     ImmutableListMultimap.Builder<Integer, Integer> places = ImmutableListMultimap.builder();
     ImmutableListMultimap.Builder<Integer, Integer> followers = ImmutableListMultimap.builder();
@@ -108,7 +108,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
         new Indexes(TreePSet.empty(), ready, TreePMap.empty(), false, false, false));
   }
 
-  /** With an action that begins or ends. An end is final. */
+  /** The statuses after an action has begun or ended. An end is final. */
   ActionStatuses with(int action, ActionStatus now) {
     boolean begins = !status.containsKey(action);
     if (!begins && status.get(action) != ActionStatus.STARTED) {
@@ -145,7 +145,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
             early));
   }
 
-  /** With an action that begins. */
+  /** The statuses after an action has begun. An action that ends at once is confirmed. */
   ActionStatuses begun(GraphAction action) {
     return with(action.id(), action.endsAtOnce() ? ActionStatus.CONFIRMED : ActionStatus.STARTED);
   }
@@ -154,7 +154,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
     return actions.stream().allMatch(id -> status.get(id) == ActionStatus.CONFIRMED);
   }
 
-  /** The first place from {@code from} on of a synapse that has all inputs and has not begun. */
+  /** The first position from {@code from} on whose synapse has all inputs and has not begun. */
   OptionalInt nextReady(Lane lane, int from) {
     Integer rank = indexes.ready.ceiling(wiring.rank(lane, from));
     return rank != null && rank < wiring.rank(lane, wiring.synapses.size())

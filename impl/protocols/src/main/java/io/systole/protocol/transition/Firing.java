@@ -7,8 +7,8 @@ import io.systole.kernel.NodeName;
 import java.util.TreeMap;
 
 /**
- * Finds what can begin now. Points in the order of things are passed at once, which may let more
- * begin, so it goes on until nothing changes.
+ * Finds the actions that can begin now. Some actions end at once and may let more actions begin, so
+ * the search repeats until nothing changes.
  */
 final class Firing {
 
@@ -50,7 +50,7 @@ final class Firing {
     return status;
   }
 
-  /** The place of the next synapse that may begin; the number of synapses if there is none. */
+  /** The position of the next synapse that may begin; the number of synapses if none may. */
   private int next(int from) {
     int first = graph.synapses().size();
     for (ActionStatuses.Lane lane : ActionStatuses.Lane.values()) {

@@ -9,9 +9,9 @@ import java.util.Optional;
 
 /**
  * Carries out a transition graph. An action begins when all inputs of its synapse are confirmed,
- * those of greater priority first where the graph limits how many may run; it ends once. After an
- * abort or a failure only the notifications of what was done still begin, and the transition is
- * over when what was under way has ended.
+ * and ends once. Where the graph limits how many actions may run, greater priorities go first.
+ * After an abort or a failure, only the notifications about finished actions still begin, and the
+ * transition ends when all running actions have ended.
  */
 public final class Transition
     implements Machine<TransitionState, TransitionEvent, TransitionEffect> {
@@ -109,7 +109,7 @@ public final class Transition
     return Step.to(state.idle(), effects.build());
   }
 
-  /** Begins what can begin, and ends the transition if nothing is under way then. */
+  /** Begins all ready actions, and ends the transition if no action is under way then. */
   private static Step<TransitionState, TransitionEffect> goOn(
       TransitionState state, TransitionRun run, ImmutableList<TransitionEffect> first) {
     ImmutableList.Builder<TransitionEffect> effects = ImmutableList.builder();
@@ -133,7 +133,7 @@ public final class Transition
   }
 
   private static TransitionOutcome outcome(TransitionRun run) {
-    // Nothing is under way, and a failure has set the end.
+    // No action is under way. If an action has failed, the run already has its outcome.
     boolean all = run.status().size() == run.graph().actions().size();
     return run.end().orElse(all ? TransitionOutcome.COMPLETE : TransitionOutcome.STUCK);
   }

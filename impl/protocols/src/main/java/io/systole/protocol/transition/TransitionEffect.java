@@ -6,9 +6,7 @@ import java.time.Duration;
 /** The commands of a transition to its shell. */
 public sealed interface TransitionEffect {
 
-  /**
-   * Have this done; unless it ends at once, its end comes as {@link TransitionEvent.ActionEnded}.
-   */
+  /** Perform an action. Unless it ends at once, {@link TransitionEvent.ActionEnded} follows. */
   record PerformAction(long transition, GraphAction action) implements TransitionEffect {}
 
   record StartActionTimer(long transition, int action, Duration after)

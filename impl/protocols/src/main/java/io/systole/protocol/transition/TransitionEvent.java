@@ -5,22 +5,22 @@ import io.systole.cib.graph.TransitionGraph;
 /** The inputs of a transition. */
 public sealed interface TransitionEvent {
 
-  /** The scheduler wants this; nothing may be under way. */
+  /** Start the scheduler's graph. No other transition may be under way. */
   record TransitionStarted(TransitionGraph graph) implements TransitionEvent {}
 
   /**
    * An action has ended.
    *
-   * @param succeeded whether as wanted
+   * @param succeeded whether the action had the expected result
    */
   record ActionEnded(long transition, int action, boolean succeeded) implements TransitionEvent {}
 
   /** An action has not ended in time. */
   record ActionOverdue(long transition, int action) implements TransitionEvent {}
 
-  /** Something else than this transition is wanted now. */
+  /** Abort the transition, because it is no longer wanted. */
   record TransitionAborted(String reason) implements TransitionEvent {}
 
-  /** This node may not decide any more: forget it all at once. */
+  /** Forget the transition at once, without waiting for its running actions. */
   record TransitionDropped() implements TransitionEvent {}
 }

@@ -4,10 +4,10 @@ package io.systole.protocol.transition;
 public enum TransitionOutcome {
   /** All actions are confirmed. */
   COMPLETE,
-  /** It was aborted, and what was under way then has ended. */
+  /** The transition was aborted, and its running actions have ended. */
   ABORTED,
-  /** An action failed, and what was under way then has ended. */
+  /** An action has failed, and the other running actions have ended. */
   FAILED,
-  /** Nothing is under way, and nothing more can begin: the graph waits for itself. */
+  /** No action is under way, and none of the remaining actions can begin. */
   STUCK
 }

@@ -8,10 +8,10 @@ public enum TransitionRefusal implements Refusal {
   ALREADY_RUNNING,
   /** There is no transition under way. */
   NOT_RUNNING,
-  /** This is about another transition. */
+  /** The event is about another transition. */
   OTHER_TRANSITION,
-  /** The action has not begun, or it has ended once. */
+  /** The action has not begun, or has already ended. */
   NOT_STARTED,
-  /** The transition is ending anyway. */
+  /** The transition is already ending. */
   ALREADY_ENDING
 }

@@ -10,9 +10,9 @@ import java.util.SortedSet;
 /**
  * A transition under way.
  *
- * @param status of the actions that have begun
- * @param end how it will end, once it was aborted or an action failed
- * @param reason in words, if there is an {@code end}
+ * @param status the status of the actions that have begun
+ * @param end the outcome, once the transition was aborted or an action has failed
+ * @param reason the reason for the {@code end} as text, if there is an end
  */
 public record TransitionRun(
     TransitionGraph graph, ActionStatuses status, Optional<TransitionOutcome> end, String reason) {
@@ -21,7 +21,7 @@ public record TransitionRun(
     return new TransitionRun(graph, ActionStatuses.of(graph), Optional.empty(), "");
   }
 
-  /** A run in which the actions have come so far, as a trace reports it. */
+  /** A run with the given statuses of its actions, as a trace reports them. */
   public static TransitionRun at(
       TransitionGraph graph,
       SortedMap<Integer, ActionStatus> status,
@@ -33,7 +33,7 @@ public record TransitionRun(
     return new TransitionRun(graph, all, end, "");
   }
 
-  /** How many actions have that status. */
+  /** How many actions have the given status. */
   public int count(ActionStatus wanted) {
     return Collections.frequency(status.values(), wanted);
   }
@@ -52,7 +52,7 @@ public record TransitionRun(
     return new TransitionRun(graph, newStatus, end, reason);
   }
 
-  /** The first reason to end counts, except that a failure overrides an abort. */
+  /** Sets the outcome. The first outcome counts, except that a failure replaces an earlier one. */
   TransitionRun ending(TransitionOutcome outcome, String why) {
     boolean known = end.isPresent() && outcome != TransitionOutcome.FAILED;
     return known ? this : new TransitionRun(graph, status, Optional.of(outcome), why);

@@ -3,10 +3,10 @@ package io.systole.protocol.transition;
 import java.util.Optional;
 
 /**
- * Where a DC is in carrying out what the scheduler wants.
+ * The DC's progress in carrying out the scheduler's plan.
  *
- * @param number of the last transition that was begun; 0 if none was
- * @param run what is under way
+ * @param number the number of the last transition that was begun; 0 before the first
+ * @param run the transition under way, if any
  */
 public record TransitionState(long number, Optional<TransitionRun> run) {
 

@@ -1,4 +1,4 @@
-/** Carries out a transition graph: what starts when, what has ended, and when to stop. */
+/** Carries out a transition graph: starts its actions, tracks their results, and ends the run. */
 @NullMarked
 package io.systole.protocol.transition;
 
