@@ -31,7 +31,7 @@ public record OwnAttempt(Attempt attempt, String trouble) {
     return request.isEarly()
         && request.aim().action() != FencingAction.ON
         && !state.isMember(target)
-        && !state.configuration().topology().containsKey(target)
+        && target.lookUp(state.configuration().topology()).isEmpty()
         && state.history().pending(other -> other.aim().target().equals(target)).isEmpty()
         && state.calls().size() < FencingState.MAX_CALLS;
   }

@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.protocol.fencing.FencingMessage.Execute;
 import io.systole.protocol.fencing.FencingMessage.Query;
@@ -20,6 +22,8 @@ import io.systole.protocol.fencing.FencingMessage.Result;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a coordinator's fencer begins with a device of its own, and what follows. */
 class OwnAttemptTest {
@@ -97,15 +101,17 @@ class OwnAttemptTest {
     assertTrue(runsAgent(request(OFF, true)));
   }
 
-  @Test
-  void levelsAskThePeers() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void levelsAskThePeers(boolean inCapitals) {
+    NodeName target = inCapitals ? new NodeName(Ascii.toUpperCase(LOST.value())) : LOST;
     FencingLevel both = new FencingLevel(ImmutableList.of("ipmi", "pdu"));
     fencer.step(
         new FencingEvent.DevicesConfigured(
             EPOCH.orElseThrow(),
             new FencingConfiguration(
                 ImmutableSortedMap.of("ipmi", IPMI),
-                ImmutableSortedMap.of(LOST, ImmutableList.of(both)))));
+                ImmutableSortedMap.of(target, ImmutableList.of(both)))));
     assertFalse(runsAgent(request(OFF, true)));
   }
 
