@@ -10,7 +10,7 @@ import io.systole.protocol.controller.ControllerState;
 import io.systole.protocol.join.JoinRound;
 import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.NodeTracker;
-import io.systole.protocol.operations.Holdings;
+import io.systole.protocol.operations.ClaimTracker;
 import io.systole.protocol.operations.LedgerState;
 import io.systole.protocol.planning.PlanLinks;
 import io.systole.protocol.status.StatusState;
@@ -60,7 +60,7 @@ class ControllerArchitectureTest {
                     DcRound.class,
                     TransitionRun.class,
                     PlanLinks.class,
-                    Holdings.class,
+                    ClaimTracker.class,
                     LedgerState.Writes.class))
             .toArray(Class<?>[]::new);
     noClasses()

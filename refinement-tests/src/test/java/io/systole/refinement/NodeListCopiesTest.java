@@ -13,7 +13,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.systole.node.config.EngineQuorum;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.protocol.watchdog.EngineTimes;
-import io.systole.protocol.watchdog.Voting;
+import io.systole.protocol.watchdog.QuorumConfiguration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class NodeListCopiesTest {
           NodeConfiguration.Engine.class,
           NodeConfiguration.Member.class,
           EngineQuorum.class,
-          Voting.class,
+          QuorumConfiguration.class,
           EngineTimes.class);
 
   /** Each method that reads nodes, votes or times, and why its result cannot become old. */

@@ -9,6 +9,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
+import io.systole.protocol.nodes.FencingContext;
 import io.systole.protocol.nodes.FencingPolicy;
 import io.systole.protocol.nodes.NodeLoss;
 import io.systole.protocol.nodes.NodeTracker;
@@ -16,7 +17,6 @@ import io.systole.protocol.nodes.Nodes;
 import io.systole.protocol.nodes.NodesEffect;
 import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.NodesState;
-import io.systole.protocol.nodes.Situation;
 import io.systole.protocol.status.LossReader;
 import io.systole.protocol.status.StatusState;
 import io.systole.protocol.transition.Transition;
@@ -62,8 +62,8 @@ final class LossTraining {
     Epoch round = new Epoch(2, self);
     NodeTracker tracker =
         NodeTracker.NONE.members(1, Sets.union(left, ImmutableSet.copyOf(loss.missing())));
-    Situation situation =
-        new Situation(Optional.of(view), round, true, FencingPolicy.of(status.options()));
+    FencingContext situation =
+        new FencingContext(Optional.of(view), round, true, FencingPolicy.of(status.options()));
     return new Nodes(self)
             .step(
                 new NodesState(tracker, Optional.empty(), NodesState.INITIAL.early()),

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.node.config.NodeConfiguration;
-import io.systole.protocol.status.NodePlaces;
+import io.systole.protocol.status.NodeActionLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,7 @@ public final class HostSettings {
   public static final String START_STATE = "PCMK_node_start_state";
 
   private static final ImmutableSet<String> OBEYED =
-      ImmutableSet.of(START_STATE, NodePlaces.VARIABLE);
+      ImmutableSet.of(START_STATE, NodeActionLimits.VARIABLE);
 
   /** Values in a later file override the values in an earlier file. */
   private static final ImmutableList<Path> FILES =

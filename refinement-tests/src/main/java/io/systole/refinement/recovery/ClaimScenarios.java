@@ -11,8 +11,8 @@ import io.systole.cib.history.ObservedRole;
 import io.systole.cib.resources.Allowances;
 import io.systole.cib.resources.Allowances.Allowance;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.operations.ClaimContext;
 import io.systole.protocol.operations.LedgerEvent;
-import io.systole.protocol.operations.Surroundings;
 import io.systole.refinement.recovery.LedgerScenario.Mark;
 import io.systole.refinement.recovery.LedgerScenario.Order;
 import java.util.List;
@@ -73,7 +73,7 @@ final class ClaimScenarios {
               inherits(
                   List.of(started(A, 2), started(Claim.ANY, 3)),
                   List.of(),
-                  new Surroundings(allowed(ONCE, ALL), nodes(1), nodes(2))),
+                  new ClaimContext(allowed(ONCE, ALL), nodes(1), nodes(2))),
               reads(allowed(new Allowance(1, 1, false, false), ALL), nodes(1)),
               reads(allowed(ONCE, nodes(1)), nodes(1, 3)),
               confirms(2));
@@ -158,7 +158,7 @@ final class ClaimScenarios {
   }
 
   private static LedgerEvent inherits(
-      List<Claim> recorded, List<Claim> found, Surroundings around) {
+      List<Claim> recorded, List<Claim> found, ClaimContext around) {
     return new LedgerEvent.ClaimsInherited(
         ImmutableList.copyOf(recorded), ImmutableList.copyOf(found), around, 0);
   }
@@ -179,14 +179,14 @@ final class ClaimScenarios {
   }
 
   private static LedgerEvent reads(Allowances allowed, ImmutableSortedSet<NodeName> present) {
-    return new LedgerEvent.SurroundingsRead(new Surroundings(allowed, present, NOBODY));
+    return new LedgerEvent.SurroundingsRead(new ClaimContext(allowed, present, NOBODY));
   }
 
-  private static Surroundings allowing(Allowance allowance) {
-    return new Surroundings(allowed(allowance, ALL), ALL, NOBODY);
+  private static ClaimContext allowing(Allowance allowance) {
+    return new ClaimContext(allowed(allowance, ALL), ALL, NOBODY);
   }
 
-  private static Surroundings awaiting(Allowance allowance, String... first) {
+  private static ClaimContext awaiting(Allowance allowance, String... first) {
     Allowances allowed =
         new Allowances(
             "",
@@ -196,10 +196,10 @@ final class ClaimScenarios {
             ImmutableSortedMap.of(node(3), ImmutableSortedSet.copyOf(first)),
             TARGETS,
             ALL);
-    return new Surroundings(allowed, nodes(1, 2), NOBODY);
+    return new ClaimContext(allowed, nodes(1, 2), NOBODY);
   }
 
-  private static Surroundings withGuest() {
+  private static ClaimContext withGuest() {
     Allowances allowed =
         new Allowances(
             "",
@@ -209,7 +209,7 @@ final class ClaimScenarios {
             ImmutableSortedMap.of(),
             TARGETS,
             ALL);
-    return new Surroundings(allowed, ALL, NOBODY);
+    return new ClaimContext(allowed, ALL, NOBODY);
   }
 
   private static Allowances allowed(Allowance allowance, ImmutableSortedSet<NodeName> nodes) {

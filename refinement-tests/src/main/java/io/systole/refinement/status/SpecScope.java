@@ -15,7 +15,7 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
-import io.systole.protocol.cib.Obstacle;
+import io.systole.protocol.cib.TermObstacle;
 import io.systole.protocol.controller.CibFacts;
 import io.systole.protocol.controller.ControllerConstants;
 import io.systole.protocol.controller.ControllerState;
@@ -40,8 +40,8 @@ import io.systole.protocol.planning.PlanLinks;
 import io.systole.protocol.planning.PlanStage;
 import io.systole.protocol.planning.PlannerState;
 import io.systole.protocol.proposals.ProposalQueue;
-import io.systole.protocol.status.NodePlaces;
-import io.systole.protocol.status.Purpose;
+import io.systole.protocol.status.EditPurpose;
+import io.systole.protocol.status.NodeActionLimits;
 import io.systole.protocol.status.StatusState;
 import io.systole.protocol.transition.ActionStatus;
 import io.systole.protocol.transition.TransitionRun;
@@ -96,7 +96,7 @@ public record SpecScope(
       boolean held) {}
 
   /** A batch in the queue of proposals. */
-  public record Waiting(Purpose purpose, String subject, long round) {}
+  public record Waiting(EditPurpose purpose, String subject, long round) {}
 
   /** A plan whose actions have all begun. */
   public record Plan(List<SpecAction> actions, Map<String, String> attributes) {
@@ -164,7 +164,7 @@ public record SpecScope(
         resetMillis,
         ImmutableSortedMap.copyOf(own),
         false,
-        NodePlaces.of(ownLimit, 2));
+        NodeActionLimits.of(ownLimit, 2));
   }
 
   private JoinState join(Epoch epoch) {
@@ -223,7 +223,7 @@ public record SpecScope(
   private LeadershipState leadership(Epoch epoch) {
     TermDecision decision =
         obstacle
-            ? TermDecision.none(new Obstacle("why", "how", Obstacle.Awaits.NOTHING))
+            ? TermDecision.none(new TermObstacle("why", "how", TermObstacle.Awaits.NOTHING))
             : TermDecision.OF_QUORUM;
     return new LeadershipState(
         LeadershipState.NONE.part(),

@@ -15,7 +15,7 @@ import io.systole.daemons.supervisor.NodeWatchdog;
 import io.systole.daemons.supervisor.SupervisorEvent;
 import io.systole.posix.WatchdogDriver;
 import io.systole.protocol.watchdog.EngineTimes;
-import io.systole.protocol.watchdog.Voting;
+import io.systole.protocol.watchdog.QuorumConfiguration;
 import io.systole.protocol.watchdog.WatchdogEffect;
 import io.systole.protocol.watchdog.WatchdogEvent;
 import io.systole.protocol.watchdog.WatchdogMessage;
@@ -70,11 +70,11 @@ public final class WatchdogComposition implements Composition<WatchdogWorld> {
 
   private void install(
       WatchdogWorld world, boolean magicClose, boolean twoNode, Moves<WatchdogWorld> moves) {
-    Voting voting =
-        new Voting(
+    QuorumConfiguration voting =
+        new QuorumConfiguration(
             twoNode ? ImmutableList.of(1, 1) : ImmutableList.of(1, 1, 1),
             Optional.empty(),
-            twoNode ? ImmutableSet.of(Voting.Option.TWO_NODE) : ImmutableSet.of(),
+            twoNode ? ImmutableSet.of(QuorumConfiguration.Option.TWO_NODE) : ImmutableSet.of(),
             Optional.empty());
     String outcome =
         WatchdogDriver.outlivesItsOwner(magicClose ? WatchdogDriver.WDIOF_MAGICCLOSE : 0, false)

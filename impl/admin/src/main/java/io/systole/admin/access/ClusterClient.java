@@ -10,7 +10,7 @@ import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.Peer;
-import io.systole.protocol.attributes.Publication;
+import io.systole.protocol.attributes.CibWritePolicy;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -233,11 +233,11 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Gives a node attribute a value until the node leaves. */
   public void setAttribute(String node, String name, String value) throws AdminException {
-    setAttribute(node, name, value, Publication.UNSAID);
+    setAttribute(node, name, value, CibWritePolicy.UNSAID);
   }
 
   /** Sets a transient attribute. {@code publication} decides when it goes into the CIB. */
-  public void setAttribute(String node, String name, String value, Publication publication)
+  public void setAttribute(String node, String name, String value, CibWritePolicy publication)
       throws AdminException {
     Element update = Element.of("update", "node", node, "name", name, "value", value);
     update(publication.write(update.toBuilder()).build());

@@ -12,7 +12,7 @@ import io.systole.cib.history.DurationSection;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
 import io.systole.node.ExpectedFenceDevices;
-import io.systole.protocol.status.NodePlaces;
+import io.systole.protocol.status.NodeActionLimits;
 import io.systole.scheduler.simulate.OperationSpec;
 import io.systole.scheduler.simulate.Playthrough;
 import io.systole.scheduler.state.ClusterState;
@@ -76,7 +76,7 @@ public final class ExpectedDurations implements Playthrough.Conditions {
 
   @Override
   public int places(String node) {
-    return places.getOrDefault(node, NodePlaces.OF_REMOTE_NODE);
+    return places.getOrDefault(node, NodeActionLimits.OF_REMOTE_NODE);
   }
 
   @Override
@@ -131,8 +131,8 @@ public final class ExpectedDurations implements Playthrough.Conditions {
     places.put(
         state.attribute("uname", ""),
         (new NodeState(state).isRemote()
-                ? NodePlaces.ofRemoteNode(limit)
-                : NodePlaces.ofMember(NodePlaces.reportedIn(history), limit))
+                ? NodeActionLimits.ofRemoteNode(limit)
+                : NodeActionLimits.ofMember(NodeActionLimits.reportedIn(history), limit))
             .count());
     for (Element resource : history.children()) {
       for (Element entry : resource.children()) {

@@ -9,7 +9,7 @@ import io.systole.admin.shell.NodeShell;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.config.NodeConfiguration.Member;
-import io.systole.protocol.watchdog.Voting;
+import io.systole.protocol.watchdog.QuorumConfiguration;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import java.util.ArrayList;
@@ -26,8 +26,9 @@ import java.util.stream.IntStream;
 public record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count count) {
 
   /** With these options, Corosync lowers the needed votes as nodes leave. */
-  private static final ImmutableSet<Voting.Option> LOWERING =
-      ImmutableSet.of(Voting.Option.LAST_MAN_STANDING, Voting.Option.ALLOW_DOWNSCALE);
+  private static final ImmutableSet<QuorumConfiguration.Option> LOWERING =
+      ImmutableSet.of(
+          QuorumConfiguration.Option.LAST_MAN_STANDING, QuorumConfiguration.Option.ALLOW_DOWNSCALE);
 
   /** Asks Corosync, which alone knows the needed votes and whether a quorum device votes. */
   @FunctionalInterface
@@ -82,7 +83,7 @@ public record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count
   private Optional<String> loss(List<String> online, String node) throws AdminException {
     long all = online.stream().mapToLong(this::votes).sum();
     long left = online.contains(node) ? all - votes(node) : all;
-    Voting voting = engine.quorum().voting();
+    QuorumConfiguration voting = engine.quorum().voting();
     if (voting.device().isPresent()) {
       CorosyncVotes running = count.votes();
       return shortage(running.present() - (all - left), running.quorum())

@@ -13,7 +13,7 @@ import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
 import io.systole.protocol.operations.ActionLimits;
-import io.systole.protocol.status.NodePlaces;
+import io.systole.protocol.status.NodeActionLimits;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.xml.Element;
@@ -79,15 +79,15 @@ final class OrderObstacles {
 
   private Optional<Limit> reachedOn(String node) {
     Optional<ActionLimits.Places> own =
-        Optional.ofNullable(reports.get(node)).flatMap(NodePlaces::reportedIn);
+        Optional.ofNullable(reports.get(node)).flatMap(NodeActionLimits::reportedIn);
     Limit set = limit(ClusterOption.NODE_ACTION_LIMIT);
     ActionLimits.Places places =
         reports.containsKey(node)
-            ? NodePlaces.ofMember(own, set.count())
-            : NodePlaces.ofRemoteNode(set.count());
+            ? NodeActionLimits.ofMember(own, set.count())
+            : NodeActionLimits.ofRemoteNode(set.count());
     String option =
         own.filter(ActionLimits.Places::withProbes).isPresent()
-            ? NodePlaces.VARIABLE
+            ? NodeActionLimits.VARIABLE
             : set.option();
     return reached(
         new Limit(option, places.count()),

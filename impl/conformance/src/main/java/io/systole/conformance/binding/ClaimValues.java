@@ -6,7 +6,7 @@ import io.systole.cib.history.RefusedOrder;
 import io.systole.cib.resources.Allowances;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.operations.Surroundings;
+import io.systole.protocol.operations.ClaimContext;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ record ClaimValues(Function<NodeName, Tla> nodes) {
         "digest", Tla.of(sighting.digest()));
   }
 
-  Tla of(Surroundings around) {
+  Tla of(ClaimContext around) {
     Allowances allowed = around.allowed();
     return Tla.record(
         "resources", pairs(allowed.resources(), Tla::of, ClaimValues::allowance),

@@ -31,7 +31,7 @@ import io.systole.protocol.attributes.AttributesMessage;
 import io.systole.protocol.attributes.AttributesMessageCodec;
 import io.systole.protocol.attributes.AttributesRefusal;
 import io.systole.protocol.attributes.AttributesState;
-import io.systole.protocol.attributes.Publication;
+import io.systole.protocol.attributes.CibWritePolicy;
 import io.systole.protocol.attributes.Sweeps;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -117,7 +117,7 @@ final class AttributeManager {
     AttributeKey key = new AttributeKey(node(body), body.attribute("name", ""));
     change(
         request,
-        AttributeEdit.parse(key, body.attribute("value"), Publication.of(body)),
+        AttributeEdit.parse(key, body.attribute("value"), CibWritePolicy.of(body)),
         "updated");
     PromotionAttributes.ofScore(key.name()).ifPresent(resource -> endHold(key.node(), resource));
   }
@@ -126,7 +126,7 @@ final class AttributeManager {
   private void endHold(NodeName node, String resource) {
     AttributeKey hold = new AttributeKey(node, PromotionAttributes.hold(resource));
     if (machine.state().table().text(hold).isPresent()) {
-      AttributeEdit removal = AttributeEdit.parse(hold, Optional.empty(), Publication.UNSAID);
+      AttributeEdit removal = AttributeEdit.parse(hold, Optional.empty(), CibWritePolicy.UNSAID);
       // If too many changes wait, the agent's next call removes the hold.
       machine.step(
           new AttributesEvent.ChangeRequested(++handles, removal), new Cause.Local("score"));

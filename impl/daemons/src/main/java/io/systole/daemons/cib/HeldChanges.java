@@ -10,8 +10,8 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.View;
 import io.systole.protocol.cib.CibRefusal;
 import io.systole.protocol.cib.CibState;
-import io.systole.protocol.cib.Obstacle;
 import io.systole.protocol.cib.TermCodec;
+import io.systole.protocol.cib.TermObstacle;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ final class HeldChanges {
   private Optional<Round> present = Optional.empty();
   private Optional<Cib> result = Optional.empty();
 
-  private record Round(Epoch epoch, Obstacle obstacle) {}
+  private record Round(Epoch epoch, TermObstacle obstacle) {}
 
   /** Remembers the obstacle to a term, if any, in this node's request for a round. */
   void ordered(Epoch epoch, Element order) {
@@ -59,7 +59,7 @@ final class HeldChanges {
     present = TermCodec.obstacle(opening).map(obstacle -> new Round(epoch, obstacle));
   }
 
-  private static Optional<Obstacle> of(Optional<Round> round, Epoch epoch) {
+  private static Optional<TermObstacle> of(Optional<Round> round, Epoch epoch) {
     return round.filter(known -> known.epoch().equals(epoch)).map(Round::obstacle);
   }
 
@@ -68,9 +68,9 @@ final class HeldChanges {
    * version names no obstacle.
    */
   IpcError refuse(CibState state, IpcRequest request) {
-    Optional<Obstacle> obstacle = of(present, state.copy().seen());
+    Optional<TermObstacle> obstacle = of(present, state.copy().seen());
     if (obstacle.isPresent()) {
-      Obstacle known = obstacle.get();
+      TermObstacle known = obstacle.get();
       Optional<String> operation = request.body().attribute("operation");
       boolean waits =
           switch (known.awaits()) {
@@ -94,7 +94,7 @@ final class HeldChanges {
 
   /** Holds a valid change that waits for a fencing. It replaces the client's earlier change. */
   void keep(CibState state, Peer peer, CibChange change) {
-    if (awaits(state) == Obstacle.Awaits.FENCING
+    if (awaits(state) == TermObstacle.Awaits.FENCING
         && peer.isOpen()
         && (byPeer.size() < MAX_HELD || byPeer.containsKey(peer.number()))) {
       byPeer.put(peer.number(), change);
@@ -110,17 +110,19 @@ final class HeldChanges {
   /** Drops the changes and waiters that the last round no longer blocks. True if any were. */
   boolean releaseIfOver(CibState state) {
     int before = byPeer.size() + waiters.size();
-    if (before > 0 && state.synchronised() && awaits(state) != Obstacle.Awaits.FENCING) {
+    if (before > 0 && state.synchronised() && awaits(state) != TermObstacle.Awaits.FENCING) {
       byPeer.clear();
-      if (awaits(state) == Obstacle.Awaits.NOTHING) {
+      if (awaits(state) == TermObstacle.Awaits.NOTHING) {
         waiters.clear();
       }
     }
     return byPeer.size() + waiters.size() < before;
   }
 
-  private Obstacle.Awaits awaits(CibState state) {
-    return of(present, state.copy().seen()).map(Obstacle::awaits).orElse(Obstacle.Awaits.NOTHING);
+  private TermObstacle.Awaits awaits(CibState state) {
+    return of(present, state.copy().seen())
+        .map(TermObstacle::awaits)
+        .orElse(TermObstacle.Awaits.NOTHING);
   }
 
   List<String> waiters() {

@@ -5,7 +5,7 @@ import io.systole.cib.values.Values;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.node.HostSettings;
 import io.systole.protocol.operations.ActionLimits;
-import io.systole.protocol.status.NodePlaces;
+import io.systole.protocol.status.NodeActionLimits;
 import java.util.Optional;
 
 /** Reads {@code PCMK_node_action_limit} (Pacemaker Explained, "Host-Local Configuration"). */
@@ -15,14 +15,18 @@ final class OwnActionLimit {
 
   static ActionLimits.Places of(RoleContext context) {
     String text =
-        HostSettings.value(context.configuration(), NodePlaces.VARIABLE).orElse("").strip();
+        HostSettings.value(context.configuration(), NodeActionLimits.VARIABLE).orElse("").strip();
     Optional<Long> limit = Values.strictNumber(text).filter(number -> number >= 0);
     if (limit.isEmpty() && !text.isEmpty()) {
       context
           .log()
           .warning(
-              NodePlaces.VARIABLE + " is ignored: give a number of actions, not '" + text + "'");
+              NodeActionLimits.VARIABLE
+                  + " is ignored: give a number of actions, not '"
+                  + text
+                  + "'");
     }
-    return NodePlaces.of(Ints.saturatedCast(limit.orElse(0L)), context.platform().processors());
+    return NodeActionLimits.of(
+        Ints.saturatedCast(limit.orElse(0L)), context.platform().processors());
   }
 }

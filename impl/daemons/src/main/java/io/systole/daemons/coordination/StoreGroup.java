@@ -15,7 +15,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.node.config.CoordinationSettings;
 import io.systole.node.config.NodeConfiguration;
-import io.systole.protocol.watchdog.Voting;
+import io.systole.protocol.watchdog.QuorumConfiguration;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,13 +69,13 @@ final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk
 
   private static Listing listed(RoleContext context) {
     NodeConfiguration.Engine engine = context.configuration().engine();
-    Voting voting = engine.quorum().voting();
+    QuorumConfiguration voting = engine.quorum().voting();
     return Listing.newBuilder()
         .addAllNodes(Lists.transform(engine.members(), member -> member.node().value()))
         .setExpected(engine.expectedVotes())
         .setShrinks(
-            voting.options().contains(Voting.Option.LAST_MAN_STANDING)
-                || voting.options().contains(Voting.Option.ALLOW_DOWNSCALE)
+            voting.options().contains(QuorumConfiguration.Option.LAST_MAN_STANDING)
+                || voting.options().contains(QuorumConfiguration.Option.ALLOW_DOWNSCALE)
                 || voting.device().filter(device -> device.votes() > 1).isPresent())
         .build();
   }

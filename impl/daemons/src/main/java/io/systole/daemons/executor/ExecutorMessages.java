@@ -13,13 +13,13 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.protocol.executor.Call;
-import io.systole.protocol.executor.Entry;
 import io.systole.protocol.executor.ExecutorEvent;
 import io.systole.protocol.executor.ExecutorRefusal;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.OperationKey;
 import io.systole.protocol.executor.OperationOrder;
+import io.systole.protocol.executor.RecordedResult;
 import io.systole.protocol.executor.Watches;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
@@ -119,7 +119,7 @@ final class ExecutorMessages {
   record Ran(Call call, AgentResult result) {}
 
   /** Builds the event with the result of an operation. */
-  static Element executed(Entry entry, Optional<Ran> ran, NodeName node) {
+  static Element executed(RecordedResult entry, Optional<Ran> ran, NodeName node) {
     OperationOrder order = entry.order();
     Element.Builder executed =
         executed(order.resource(), order.operation(), order.key().toString())

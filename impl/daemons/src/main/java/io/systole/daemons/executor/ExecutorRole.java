@@ -26,7 +26,7 @@ import io.systole.protocol.executor.ExecutorMachine;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.OperationOrder;
-import io.systole.protocol.status.NodePlaces;
+import io.systole.protocol.status.NodeActionLimits;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.time.Duration;
@@ -95,7 +95,8 @@ public final class ExecutorRole implements Role {
     ExecutorState state =
         store.recall(
             ExecutorState.initial(
-                new Epoch(0, context.node()), NodePlaces.PER_PROCESSOR * platform.processors()));
+                new Epoch(0, context.node()),
+                NodeActionLimits.PER_PROCESSOR * platform.processors()));
     Agents agents = platform.agents();
     OpenCalls open = OpenCalls.afterKillingLeftovers(context, agents, state);
     AgentDescriptions descriptions = new AgentDescriptions(agents, context);

@@ -19,7 +19,6 @@ import io.systole.kernel.Task;
 import io.systole.kernel.Trace;
 import io.systole.node.validation.ValidationCall;
 import io.systole.protocol.executor.Call;
-import io.systole.protocol.executor.Entry;
 import io.systole.protocol.executor.ExecutorEffect;
 import io.systole.protocol.executor.ExecutorEvent;
 import io.systole.protocol.executor.ExecutorInvariants;
@@ -30,6 +29,7 @@ import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.ManagedResource;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.protocol.executor.Outcome;
+import io.systole.protocol.executor.RecordedResult;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.io.IOException;
@@ -294,7 +294,7 @@ final class ExecutorShell implements NodeExecutor {
     remember(step);
     act(step, call.map(ran -> new ExecutorMessages.Ran(ran, result)));
     call.filter(ran -> !failed && wasSlow(ran, result))
-        .map(ran -> new Entry(callId, ran.order(), outcome, times(startedMillis, result)))
+        .map(ran -> new RecordedResult(callId, ran.order(), outcome, times(startedMillis, result)))
         .ifPresent(slow -> reportHiccup(slow, 0, Optional.empty()));
     listener.callEnded();
   }
@@ -307,11 +307,12 @@ final class ExecutorShell implements NodeExecutor {
         && Hiccup.isNear(tookMillis, call.order().timeoutMillis());
   }
 
-  private static Entry.Times times(long startedMillis, AgentResult result) {
-    return new Entry.Times(startedMillis, 0, result.took().toMillis());
+  private static RecordedResult.Times times(long startedMillis, AgentResult result) {
+    return new RecordedResult.Times(startedMillis, 0, result.took().toMillis());
   }
 
-  private void reportHiccup(Entry entry, long failures, Optional<ExecutorMessages.Ran> ran) {
+  private void reportHiccup(
+      RecordedResult entry, long failures, Optional<ExecutorMessages.Ran> ran) {
     Element hiccup =
         ExecutorMessages.hiccup(
             ExecutorMessages.executed(entry, ran, node), entry.order(), failures);
@@ -380,8 +381,8 @@ final class ExecutorShell implements NodeExecutor {
         case ExecutorEffect.CancelTimer(long callId) -> timers.cancel(callId);
         case ExecutorEffect.Watch watch -> watches.open(watch.resource(), watch.agent());
         case ExecutorEffect.Unwatch(String resource) -> watches.close(resource);
-        case ExecutorEffect.Tell(Entry entry) -> reportResult(entry, ran);
-        case ExecutorEffect.TellTolerated(Entry entry, long failures) ->
+        case ExecutorEffect.Tell(RecordedResult entry) -> reportResult(entry, ran);
+        case ExecutorEffect.TellTolerated(RecordedResult entry, long failures) ->
             reportHiccup(entry, failures, ran);
         case ExecutorEffect.TellForgotten(String resource, String key) ->
             listener.publish(ExecutorMessages.done(resource, "delete", key));
@@ -418,7 +419,7 @@ final class ExecutorShell implements NodeExecutor {
     }
   }
 
-  private void reportResult(Entry entry, Optional<ExecutorMessages.Ran> ran) {
+  private void reportResult(RecordedResult entry, Optional<ExecutorMessages.Ran> ran) {
     Element executed = ExecutorMessages.executed(entry, ran, node);
     results.write(executed);
     listener.publish(executed);

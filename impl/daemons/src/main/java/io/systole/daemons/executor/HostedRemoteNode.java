@@ -10,7 +10,7 @@ import io.systole.protocol.executor.ExecutorInvariants;
 import io.systole.protocol.executor.ExecutorMachine;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.OperationOrder;
-import io.systole.protocol.status.NodePlaces;
+import io.systole.protocol.status.NodeActionLimits;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.util.ArrayList;
@@ -179,7 +179,7 @@ final class HostedRemoteNode {
   }
 
   private ExecutorState initial(long lastCallId) {
-    return ExecutorState.initial(epoch(), NodePlaces.OF_REMOTE_NODE).withLastCall(lastCallId);
+    return ExecutorState.initial(epoch(), NodeActionLimits.OF_REMOTE_NODE).withLastCall(lastCallId);
   }
 
   private Epoch epoch() {

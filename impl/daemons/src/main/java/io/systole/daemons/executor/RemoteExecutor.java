@@ -20,7 +20,7 @@ import io.systole.protocol.executor.ExecutorEvent;
 import io.systole.protocol.executor.ExecutorJournalCodec;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.OperationOrder;
-import io.systole.protocol.status.NodePlaces;
+import io.systole.protocol.status.NodeActionLimits;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.time.Duration;
@@ -65,7 +65,7 @@ public final class RemoteExecutor {
             context.log());
     ExecutorState state =
         store.recallClaims(
-            ExecutorState.initial(new Epoch(0, context.node()), NodePlaces.OF_REMOTE_NODE));
+            ExecutorState.initial(new Epoch(0, context.node()), NodeActionLimits.OF_REMOTE_NODE));
     OpenCalls open = OpenCalls.afterKillingLeftovers(context, agents, state);
     Watcher reporting = new ReportingWatcher();
     RunningAgents.Site site =

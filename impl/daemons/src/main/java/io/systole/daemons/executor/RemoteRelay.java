@@ -10,12 +10,12 @@ import io.systole.ipc.IpcError;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.node.validation.ValidationCall;
-import io.systole.protocol.executor.Entry;
 import io.systole.protocol.executor.ExecutorCopy;
 import io.systole.protocol.executor.ExecutorJournalCodec;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.protocol.executor.Outcome;
+import io.systole.protocol.executor.RecordedResult;
 import io.systole.remote.RemoteLink;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
@@ -57,7 +57,7 @@ final class RemoteRelay implements NodeExecutor {
   private final Map<Long, Passed> unanswered = new TreeMap<>();
 
   /** By transition key, the orders that were reported as cancelled when the host resumed. */
-  private final Map<String, Entry> cancelled = new HashMap<>();
+  private final Map<String, RecordedResult> cancelled = new HashMap<>();
 
   private final Map<String, String> watched = new TreeMap<>();
   private ImmutableSortedSet<String> wanted = ImmutableSortedSet.of();
@@ -231,11 +231,11 @@ final class RemoteRelay implements NodeExecutor {
   }
 
   private void joined(ExecutorState state) {
-    ImmutableList<Entry> missed = ExecutorCopy.missed(reported, state);
+    ImmutableList<RecordedResult> missed = ExecutorCopy.missed(reported, state);
     reported = state;
     presumed = presumed();
     store.replace(presumed, /* isCopy= */ true);
-    for (Entry entry : missed) {
+    for (RecordedResult entry : missed) {
       if (entry.outcome().opStatus() == Outcome.CANCELLED) {
         cancelled.put(entry.order().key().toString(), entry);
       }
@@ -250,7 +250,8 @@ final class RemoteRelay implements NodeExecutor {
 
   /** Sends a request. A repeated order that was reported as cancelled gets that result again. */
   private void send(long id, Passed passed) {
-    Optional<Entry> end = passed.order().map(order -> cancelled.get(order.key().toString()));
+    Optional<RecordedResult> end =
+        passed.order().map(order -> cancelled.get(order.key().toString()));
     if (end.isPresent()) {
       withdraw(id).request().reply().accept(Element.of("accepted"));
       report(ExecutorMessages.executed(end.get(), Optional.empty(), node));

@@ -40,7 +40,7 @@ import io.systole.protocol.fencing.FencingMachine;
 import io.systole.protocol.fencing.FencingMessage;
 import io.systole.protocol.fencing.FencingMessageCodec;
 import io.systole.protocol.fencing.FencingRecord;
-import io.systole.protocol.fencing.FencingRecords;
+import io.systole.protocol.fencing.FencingRecordXml;
 import io.systole.protocol.fencing.FencingState;
 import io.systole.protocol.fencing.FencingTimer;
 import io.systole.protocol.fencing.FencingWitness;
@@ -322,7 +322,7 @@ final class Fencer {
       case FencingEffect.ReplyToClient reply -> {
         Reply request = waiting.remove(reply.handle());
         if (request != null) {
-          request.reply(FencingRecords.told(reply.record()));
+          request.reply(FencingRecordXml.told(reply.record()));
         }
       }
       case FencingEffect.NotifySubscribers notify -> publish(notify.record());
@@ -352,7 +352,7 @@ final class Fencer {
     if (record.hasSucceeded() && missed.namesThisBoot(record) && !isFirstReport(record)) {
       return;
     }
-    Element told = FencingRecords.told(record);
+    Element told = FencingRecordXml.told(record);
     log("ended: " + told);
     Map<String, Boolean> devices = used.row(record.id());
     for (boolean worked : new TreeSet<>(devices.values())) {

@@ -12,7 +12,7 @@ import io.systole.protocol.fencing.Aim;
 import io.systole.protocol.fencing.FenceRequest;
 import io.systole.protocol.fencing.FencingAction;
 import io.systole.protocol.fencing.FencingHistory;
-import io.systole.protocol.fencing.FencingRecords;
+import io.systole.protocol.fencing.FencingRecordXml;
 import io.systole.protocol.fencing.FencingRefusal;
 import io.systole.protocol.fencing.FencingState;
 import io.systole.protocol.fencing.FencingWitness;
@@ -99,7 +99,7 @@ final class FencerMessages {
   static Element history(FencingHistory history, Optional<Epoch> epoch) {
     Element.Builder told = Element.builder("fence-operations");
     epoch.ifPresent(seen -> EpochCodec.write(seen, "epoch", "coordinator", told));
-    return told.children(history.records().values().stream().map(FencingRecords::told).toList())
+    return told.children(history.records().values().stream().map(FencingRecordXml::told).toList())
         .build();
   }
 

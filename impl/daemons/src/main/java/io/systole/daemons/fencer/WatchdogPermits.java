@@ -8,7 +8,7 @@ import io.systole.kernel.View;
 import io.systole.protocol.fencing.FenceDevice;
 import io.systole.protocol.fencing.FencingConfiguration;
 import io.systole.protocol.watchdog.EngineTimes;
-import io.systole.protocol.watchdog.Voting;
+import io.systole.protocol.watchdog.QuorumConfiguration;
 import io.systole.protocol.watchdog.WatchdogRefusal;
 import io.systole.protocol.watchdog.WatchdogTargets;
 import io.systole.xml.Element;
@@ -57,7 +57,7 @@ final class WatchdogPermits {
     if (timeout.isZero()) {
       return Optional.of(WatchdogRefusal.NO_WATCHDOG);
     }
-    Voting voting = context.configuration().engine().quorum().voting();
+    QuorumConfiguration voting = context.configuration().engine().quorum().voting();
     return voting
         .refusal(timeout)
         .or(() -> view.flatMap(voting::refusal))

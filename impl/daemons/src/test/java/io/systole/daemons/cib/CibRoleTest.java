@@ -12,8 +12,8 @@ import io.systole.ipc.ClientListener;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
-import io.systole.protocol.cib.Obstacle;
 import io.systole.protocol.cib.TermCodec;
+import io.systole.protocol.cib.TermObstacle;
 import io.systole.testing.roles.CibRounds;
 import io.systole.testing.roles.MemoryCluster;
 import io.systole.testing.roles.RoleNode;
@@ -83,7 +83,8 @@ final class CibRoleTest {
       controller.request(
           TermCodec.withObstacle(
               CibRounds.order(node, 1, node.name()).with("quorate", "false"),
-              Optional.of(new Obstacle("n2 is not fenced", "fence it", Obstacle.Awaits.FENCING))));
+              Optional.of(
+                  new TermObstacle("n2 is not fenced", "fence it", TermObstacle.Awaits.FENCING))));
       try (IpcClient tool = node.connect(ClientListener.NONE)) {
         IpcException refused =
             assertThrows(IpcException.class, () -> tool.request(RoleNode.xml(ADD_NODE)));

@@ -11,7 +11,7 @@ import com.google.common.primitives.Longs;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.cluster.jgroups.JGroupsOptions;
 import io.systole.protocol.watchdog.EngineTimes;
-import io.systole.protocol.watchdog.Voting;
+import io.systole.protocol.watchdog.QuorumConfiguration;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * @param tieBreakers the node ids for {@code auto_tie_breaker}. In an even split, the first listed
  *     node that was a member gives its half the quorum
  */
-public record EngineQuorum(Voting voting, EngineTimes times, ImmutableList<Long> tieBreakers) {
+public record EngineQuorum(
+    QuorumConfiguration voting, EngineTimes times, ImmutableList<Long> tieBreakers) {
 
   /** The embedded engine verifies a suspicion before it changes the view. */
   private static final Duration DETECTION = JGroupsOptions.DEFAULT_SILENCE.plusSeconds(1);
@@ -34,10 +35,10 @@ public record EngineQuorum(Voting voting, EngineTimes times, ImmutableList<Long>
   /** For JGroups, whose sequencer node delivers its own messages until it notices it is alone. */
   public static EngineQuorum embedded(int nodes, int expectedVotes, boolean twoNode) {
     return new EngineQuorum(
-        new Voting(
+        new QuorumConfiguration(
             ImmutableList.copyOf(Collections.nCopies(nodes, 1)),
             Optional.of(expectedVotes),
-            twoNode ? ImmutableSet.of(Voting.Option.TWO_NODE) : ImmutableSet.of(),
+            twoNode ? ImmutableSet.of(QuorumConfiguration.Option.TWO_NODE) : ImmutableSet.of(),
             Optional.empty()),
         new EngineTimes(DETECTION, DETECTION),
         ImmutableList.of());
@@ -50,21 +51,23 @@ public record EngineQuorum(Voting voting, EngineTimes times, ImmutableList<Long>
         conf.nodes().stream()
             .map(node -> number(values, "nodelist.node" + node.id() + ".quorum_votes").orElse(1))
             .collect(ImmutableList.toImmutableList());
-    ImmutableSet<Voting.Option> options =
-        Arrays.stream(Voting.Option.values())
+    ImmutableSet<QuorumConfiguration.Option> options =
+        Arrays.stream(QuorumConfiguration.Option.values())
             .filter(option ->
                 number(values, "quorum." + Ascii.toLowerCase(option.name())).orElse(0) > 0)
             .collect(ImmutableSet.toImmutableSet());
-    Optional<Voting.QuorumDevice> device = device(values, votes.size());
-    Duration lag = device.map(Voting.QuorumDevice::delay).orElse(Duration.ZERO);
+    Optional<QuorumConfiguration.QuorumDevice> device = device(values, votes.size());
+    Duration lag = device.map(QuorumConfiguration.QuorumDevice::delay).orElse(Duration.ZERO);
     return new EngineQuorum(
-        new Voting(
+        new QuorumConfiguration(
             votes,
             number(values, "quorum.expected_votes").filter(expected -> expected > 0),
             options,
             device),
         new EngineTimes(lag.plusMillis(conf.tokenMillis()).plusMillis(conf.consensusMillis()), lag),
-        options.contains(Voting.Option.AUTO_TIE_BREAKER) ? tieBreakers(conf) : ImmutableList.of());
+        options.contains(QuorumConfiguration.Option.AUTO_TIE_BREAKER)
+            ? tieBreakers(conf)
+            : ImmutableList.of());
   }
 
   private static ImmutableList<Long> tieBreakers(CorosyncConf conf)
@@ -83,13 +86,13 @@ public record EngineQuorum(Voting voting, EngineTimes times, ImmutableList<Long>
     };
   }
 
-  private static Optional<Voting.QuorumDevice> device(
+  private static Optional<QuorumConfiguration.QuorumDevice> device(
       ImmutableSortedMap<String, String> values, int nodes) {
     if (!values.containsKey("quorum.device.model")) {
       return Optional.empty();
     }
     return Optional.of(
-        new Voting.QuorumDevice(
+        new QuorumConfiguration.QuorumDevice(
             number(values, "quorum.device.votes").orElse(nodes - 1),
             Duration.ofMillis(
                 number(values, "quorum.device.sync_timeout").orElse(DEFAULT_SYNC_MILLIS))));

@@ -7,10 +7,11 @@ import java.util.Optional;
 public sealed interface AttributeEdit {
 
   /** Sets the value to {@code text}. */
-  record SetValue(AttributeKey key, String text, Publication publication) implements AttributeEdit {
+  record SetValue(AttributeKey key, String text, CibWritePolicy publication)
+      implements AttributeEdit {
 
     public SetValue(AttributeKey key, String text) {
-      this(key, text, Publication.UNSAID);
+      this(key, text, CibWritePolicy.UNSAID);
     }
 
     public SetValue {
@@ -22,14 +23,14 @@ public sealed interface AttributeEdit {
   }
 
   /** Adds to a numeric value. A value that is not a number counts as 0. */
-  record AddToValue(AttributeKey key, long amount, Publication publication)
+  record AddToValue(AttributeKey key, long amount, CibWritePolicy publication)
       implements AttributeEdit {
 
     /** The greatest score ({@code INFINITY}), and so the limit of amounts and sums. */
     public static final long MAX_AMOUNT = 1_000_000;
 
     public AddToValue(AttributeKey key, long amount) {
-      this(key, amount, Publication.UNSAID);
+      this(key, amount, CibWritePolicy.UNSAID);
     }
 
     public AddToValue {
@@ -51,11 +52,11 @@ public sealed interface AttributeEdit {
    * @param value absent to delete; {@code value++} and {@code value+=N} add, anything else is set
    */
   static AttributeEdit parse(AttributeKey key, Optional<String> value) {
-    return parse(key, value, Publication.UNSAID);
+    return parse(key, value, CibWritePolicy.UNSAID);
   }
 
   /** Parses a client's request, with the settings for writing the value to the CIB. */
-  static AttributeEdit parse(AttributeKey key, Optional<String> value, Publication publication) {
+  static AttributeEdit parse(AttributeKey key, Optional<String> value, CibWritePolicy publication) {
     if (value.isEmpty()) {
       return new DeleteValue(key);
     }

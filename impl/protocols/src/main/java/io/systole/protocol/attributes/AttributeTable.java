@@ -50,14 +50,14 @@ public record AttributeTable(
   }
 
   /** Whether and when the last change of an attribute is written to the CIB. */
-  public Publication publication(AttributeKey key) {
+  public CibWritePolicy publication(AttributeKey key) {
     return Optional.ofNullable(values.get(key))
         .map(AttributeValue::publication)
-        .orElse(Publication.UNSAID);
+        .orElse(CibWritePolicy.UNSAID);
   }
 
-  private Publication inherited(AttributeKey key) {
-    return text(key).isPresent() ? publication(key) : Publication.UNSAID;
+  private CibWritePolicy inherited(AttributeKey key) {
+    return text(key).isPresent() ? publication(key) : CibWritePolicy.UNSAID;
   }
 
   ChangeMark mark(NodeName node) {
@@ -105,7 +105,7 @@ public record AttributeTable(
    * The edit carries the flag so that older versions get the same result.
    */
   AttributeEdit withPrivacy(AttributeEdit edit) {
-    Publication hidden = new Publication(true, Optional.empty());
+    CibWritePolicy hidden = new CibWritePolicy(true, Optional.empty());
     return switch (edit) {
       case AttributeEdit.SetValue set when publication(set.key()).isPrivate() ->
           new AttributeEdit.SetValue(set.key(), set.text(), set.publication().after(hidden));
@@ -181,17 +181,17 @@ public record AttributeTable(
     AttributeTable table =
         boot(node).map(boot -> withBoot(node, new Boot(boot.id(), true))).orElse(this);
     for (AttributeKey key : Maps.filterKeys(values, k -> k.node().equals(node)).keySet()) {
-      table = table.without(key, writer, Publication.UNSAID);
+      table = table.without(key, writer, CibWritePolicy.UNSAID);
     }
     return table;
   }
 
-  private AttributeTable without(AttributeKey key, NodeName writer, Publication publication) {
+  private AttributeTable without(AttributeKey key, NodeName writer, CibWritePolicy publication) {
     return text(key).isPresent() ? with(key, Optional.empty(), writer, publication) : this;
   }
 
   private AttributeTable with(
-      AttributeKey key, Optional<String> text, NodeName writer, Publication publication) {
+      AttributeKey key, Optional<String> text, NodeName writer, CibWritePolicy publication) {
     AttributeValue old = values.get(key);
     long writes = 1 + (old == null ? forgotten : old.writes());
     Optional<Origin> origin = text.map(_ -> new Origin(writer, mark(writer)));

@@ -19,7 +19,7 @@ public record AttributeValue(
     Optional<String> text,
     long writes,
     NodeName writer,
-    Publication publication,
+    CibWritePolicy publication,
     @OmittedIfEmpty Optional<Origin> origin)
     implements Comparable<AttributeValue> {
 
@@ -44,7 +44,7 @@ public record AttributeValue(
   }
 
   public AttributeValue(Optional<String> text, long writes, NodeName writer) {
-    this(text, writes, writer, Publication.UNSAID, Optional.empty());
+    this(text, writes, writer, CibWritePolicy.UNSAID, Optional.empty());
   }
 
   @Override

@@ -66,10 +66,12 @@ public final class AttributesMessageCodec {
     return switch (element.name()) {
       case "set" ->
           new SetValue(
-              key(element), RequiredAttributes.text(element, "value"), Publication.of(element));
+              key(element), RequiredAttributes.text(element, "value"), CibWritePolicy.of(element));
       case "add" ->
           new AddToValue(
-              key(element), RequiredAttributes.number(element, "amount"), Publication.of(element));
+              key(element),
+              RequiredAttributes.number(element, "amount"),
+              CibWritePolicy.of(element));
       case "delete" -> new DeleteValue(key(element));
       case "purge" -> new PurgeNode(node(element, "node"));
       default ->
@@ -151,7 +153,7 @@ public final class AttributesMessageCodec {
               value.attribute("value"),
               RequiredAttributes.number(value, "writes"),
               node(value, "writer"),
-              Publication.of(value),
+              CibWritePolicy.of(value),
               value.attribute("origin").map(node -> new Origin(new NodeName(node), mark(value)))));
     }
     ImmutableSortedMap.Builder<NodeName, ChangeMark> marks = ImmutableSortedMap.naturalOrder();

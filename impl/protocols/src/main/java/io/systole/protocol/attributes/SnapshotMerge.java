@@ -91,7 +91,8 @@ final class SnapshotMerge {
   private static AttributeValue corrected(
       AttributeKey key, AttributeValue merged, Optional<AttributeValue> valid) {
     Optional<String> text = valid.flatMap(AttributeValue::text);
-    Publication publication = valid.map(AttributeValue::publication).orElse(Publication.UNSAID);
+    CibWritePolicy publication =
+        valid.map(AttributeValue::publication).orElse(CibWritePolicy.UNSAID);
     return text.equals(merged.text())
         ? merged
         : new AttributeValue(

@@ -57,7 +57,7 @@ public final class TermCodec {
     return Optional.of(new Keepers(nodes, needed, basis));
   }
 
-  public static Element withObstacle(Element message, Optional<Obstacle> obstacle) {
+  public static Element withObstacle(Element message, Optional<TermObstacle> obstacle) {
     return obstacle
         .map(known ->
             message.plus(
@@ -66,30 +66,30 @@ public final class TermCodec {
                     .attribute("remedy", known.remedy())
                     .attribute(
                         "awaits-fencing",
-                        Boolean.toString(known.awaits() == Obstacle.Awaits.FENCING))
+                        Boolean.toString(known.awaits() == TermObstacle.Awaits.FENCING))
                     .attribute(
                         "awaits-consent",
-                        Boolean.toString(known.awaits() == Obstacle.Awaits.CONSENT))
+                        Boolean.toString(known.awaits() == TermObstacle.Awaits.CONSENT))
                     .build()))
         .orElse(message);
   }
 
-  public static Optional<Obstacle> obstacle(Element message) {
+  public static Optional<TermObstacle> obstacle(Element message) {
     return message
         .child("obstacle")
         .map(obstacle ->
-            new Obstacle(
+            new TermObstacle(
                 obstacle.attribute("reason", ""),
                 obstacle.attribute("remedy", ""),
                 awaits(obstacle)));
   }
 
-  private static Obstacle.Awaits awaits(Element obstacle) {
+  private static TermObstacle.Awaits awaits(Element obstacle) {
     if (obstacle.attribute("awaits-fencing", "").equals("true")) {
-      return Obstacle.Awaits.FENCING;
+      return TermObstacle.Awaits.FENCING;
     }
     return obstacle.attribute("awaits-consent", "").equals("true")
-        ? Obstacle.Awaits.CONSENT
-        : Obstacle.Awaits.NOTHING;
+        ? TermObstacle.Awaits.CONSENT
+        : TermObstacle.Awaits.NOTHING;
   }
 }

@@ -5,7 +5,7 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.leadership.NodeList;
 import io.systole.protocol.operations.ActionLimits;
-import io.systole.protocol.status.NodePlaces;
+import io.systole.protocol.status.NodeActionLimits;
 import io.systole.protocol.watchdog.EngineTimes;
 import java.time.Duration;
 
@@ -71,7 +71,7 @@ public record ControllerConstants(
         new EngineTimes(Duration.ZERO, Duration.ZERO).resetTime(watchdogTimeout),
         ImmutableSortedMap.of(),
         false,
-        NodePlaces.UNREPORTED);
+        NodeActionLimits.UNREPORTED);
   }
 
   /** Settings of a node without a watchdog. */

@@ -16,10 +16,10 @@ import io.systole.protocol.leadership.NodeList;
 import io.systole.protocol.leadership.RoundFacts;
 import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.Expectations;
+import io.systole.protocol.nodes.FencingContext;
 import io.systole.protocol.nodes.FencingPolicy;
 import io.systole.protocol.nodes.NodeTracker;
 import io.systole.protocol.nodes.Service;
-import io.systole.protocol.nodes.Situation;
 import io.systole.protocol.operations.Authority;
 import io.systole.protocol.operations.Ending;
 import io.systole.protocol.planning.PlannerEvent;
@@ -95,8 +95,8 @@ record Facts(Machines machines, ControllerState state) {
     return new Authority(seen(), state.join().confirmed());
   }
 
-  Situation situation() {
-    return new Situation(view(), seen(), has(Service.FENCER), FencingPolicy.of(options()));
+  FencingContext situation() {
+    return new FencingContext(view(), seen(), has(Service.FENCER), FencingPolicy.of(options()));
   }
 
   /** The facts of the round that this node leads. */

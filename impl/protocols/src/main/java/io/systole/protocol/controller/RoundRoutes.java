@@ -25,7 +25,7 @@ import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.proposals.ProposalQueue.Batch;
 import io.systole.protocol.proposals.ProposalsEvent;
-import io.systole.protocol.status.Purpose;
+import io.systole.protocol.status.EditPurpose;
 import io.systole.protocol.status.StatusEvent;
 import java.util.Optional;
 
@@ -143,7 +143,7 @@ final class RoundRoutes {
       case LeadershipEffect.ProposeConfiguration wanted ->
           to.proposals.sendWith(facts ->
               new ProposalsEvent.EditsWanted(
-                  new Batch(Purpose.CONFIGURATION, facts.seen(), "", wanted.edits())));
+                  new Batch(EditPurpose.CONFIGURATION, facts.seen(), "", wanted.edits())));
       case LeadershipEffect.LetGo(NodeName node) ->
           to.status.sendWith(facts -> new StatusEvent.NodeLetGo(node, facts.cib().ids()));
       case LeadershipEffect.AnnounceWatchdog _ ->

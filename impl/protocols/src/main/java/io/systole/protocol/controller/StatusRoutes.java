@@ -14,7 +14,7 @@ import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.proposals.ProposalQueue;
 import io.systole.protocol.proposals.ProposalsEffect;
 import io.systole.protocol.proposals.ProposalsEvent;
-import io.systole.protocol.status.Purpose;
+import io.systole.protocol.status.EditPurpose;
 import io.systole.protocol.status.SeenResult;
 import io.systole.protocol.status.StatusEffect;
 import io.systole.xml.Element;
@@ -29,7 +29,7 @@ final class StatusRoutes {
 
   static void ofStatus(Router to, StatusEffect effect) {
     switch (effect) {
-      case StatusEffect.Propose(Purpose purpose, String subject, var edits) ->
+      case StatusEffect.Propose(EditPurpose purpose, String subject, var edits) ->
           to.proposals.sendWith(facts ->
               new ProposalsEvent.EditsWanted(
                   new ProposalQueue.Batch(purpose, facts.seen(), subject, edits)));

@@ -56,8 +56,8 @@ public record Call(
   }
 
   /** Returns a history entry with an outcome that does not come from an agent. */
-  Entry unrun(Outcome outcome) {
-    return new Entry(id, order, outcome, new Entry.Times(orderedMillis, 0, 0));
+  RecordedResult unrun(Outcome outcome) {
+    return new RecordedResult(id, order, outcome, new RecordedResult.Times(orderedMillis, 0, 0));
   }
 
   Call with(OperationOrder other) {

@@ -40,11 +40,11 @@ public final class ExecutorCopy {
    * The results that a host has missed between two copies. An order that is missing from the newer
    * copy never began, and is reported as cancelled.
    */
-  public static ImmutableList<Entry> missed(ExecutorState before, ExecutorState now) {
-    Stream<Entry> results =
+  public static ImmutableList<RecordedResult> missed(ExecutorState before, ExecutorState now) {
+    Stream<RecordedResult> results =
         now.resources().values().stream()
             .flatMap(resource -> newResults(known(before, resource), resource));
-    Stream<Entry> others =
+    Stream<RecordedResult> others =
         before.resources().values().stream()
             .flatMap(resource ->
                 resource.unreported().flatMap(call -> end(call, known(now, resource)).stream()));
@@ -56,7 +56,7 @@ public final class ExecutorCopy {
         .orElse(ManagedResource.unknown(like.id(), like.agent()));
   }
 
-  private static Stream<Entry> newResults(ManagedResource before, ManagedResource now) {
+  private static Stream<RecordedResult> newResults(ManagedResource before, ManagedResource now) {
     return results(now)
         .filter(entry -> results(before).noneMatch(entry::equals))
         .distinct()
@@ -64,7 +64,7 @@ public final class ExecutorCopy {
   }
 
   /** Derives the result of a call that has ended without an entry in the history. */
-  private static Optional<Entry> end(Call call, ManagedResource now) {
+  private static Optional<RecordedResult> end(Call call, ManagedResource now) {
     TransitionKey key = call.order().key();
     if (now.has(key) || results(now).anyMatch(entry -> entry.order().key().equals(key))) {
       return Optional.empty();
@@ -74,7 +74,7 @@ public final class ExecutorCopy {
     return Optional.of(call.unrun(outcome));
   }
 
-  private static Stream<Entry> results(ManagedResource resource) {
+  private static Stream<RecordedResult> results(ManagedResource resource) {
     History history = resource.history();
     return Stream.concat(
         Stream.concat(history.failure().stream(), history.last().stream()),

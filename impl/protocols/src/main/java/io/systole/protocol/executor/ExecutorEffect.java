@@ -60,14 +60,14 @@ public sealed interface ExecutorEffect {
   record Unwatch(String resource) implements ExecutorEffect {}
 
   /** Report the result of an operation to the subscribers. */
-  record Tell(Entry entry) implements ExecutorEffect {}
+  record Tell(RecordedResult entry) implements ExecutorEffect {}
 
   /**
    * Report a tolerated failure, which is retried and enters no history.
    *
    * @param failures the number of consecutive failures so far
    */
-  record TellTolerated(Entry entry, long failures) implements ExecutorEffect {}
+  record TellTolerated(RecordedResult entry, long failures) implements ExecutorEffect {}
 
   /** Report to the subscribers that a resource's history was deleted. */
   record TellForgotten(String resource, String transitionKey) implements ExecutorEffect {}

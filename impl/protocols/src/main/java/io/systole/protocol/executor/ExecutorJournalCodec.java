@@ -229,7 +229,7 @@ public final class ExecutorJournalCodec {
     }
     LocalClaim claim = LocalClaim.STARTED;
     if (resource.history().last().isPresent()) {
-      Entry last = resource.history().last().get();
+      RecordedResult last = resource.history().last().get();
       boolean demotion = last.order().operation().task() == Task.DEMOTE;
       claim = (demotion ? LocalClaim.PROMOTED : claim).during(last.order()).after(last);
     }
@@ -238,7 +238,7 @@ public final class ExecutorJournalCodec {
 
   /** Format 1 has no {@code <started>}, so the last operation supplies the parameters. */
   private static ManagedResource withStartFromHistory(ManagedResource resource) {
-    Optional<OperationOrder> last = resource.history().last().map(Entry::order);
+    Optional<OperationOrder> last = resource.history().last().map(RecordedResult::order);
     boolean runs =
         last.map(OperationOrder::operation)
             .filter(operation -> !operation.isStop() && !operation.isProbe())
@@ -260,12 +260,12 @@ public final class ExecutorJournalCodec {
       throws XmlException {
     Call call = call(element, of);
     Element outcome = element.child("outcome").orElseThrow(() -> wrong(element, "has no outcome"));
-    Entry entry =
-        new Entry(
+    RecordedResult entry =
+        new RecordedResult(
             call.id(),
             call.order(),
             outcome(outcome),
-            new Entry.Times(
+            new RecordedResult.Times(
                 number(element, "changed"), number(element, "queued"), number(element, "took")));
     return switch (element.name()) {
       case "last" -> new History(Optional.of(entry), history.recurring(), history.failure());
@@ -278,7 +278,7 @@ public final class ExecutorJournalCodec {
     };
   }
 
-  private static Element entry(String name, Entry entry) {
+  private static Element entry(String name, RecordedResult entry) {
     Call call =
         new Call(
             entry.callId(),

@@ -35,7 +35,7 @@ import java.util.Optional;
  *       older one that have not begun are dropped.
  *   <li>A recurring call is repeated until it is cancelled, the resource is ordered into another
  *       role, or a probe finds it stopped. Its result is reported once, and then whenever it
- *       changes. A monitor may run ahead of its time: see {@link Hints}.
+ *       changes. A monitor may run ahead of its time: see {@link EarlyMonitors}.
  *   <li>A failure that may pass is met by another try, if the order allows that: see {@link
  *       Tolerance}.
  *   <li>A result is stored before it is reported, and an order before it runs, so that an executor
@@ -61,12 +61,12 @@ public final class ExecutorMachine
       case FailureCleaned cleaned -> failureCleaned(state, cleaned);
       case Ended ended -> ended(state, ended);
       case TimerFired(long callId) -> timerFired(state, callId);
-      case WatchesWanted wanted -> Hints.watchesWanted(state, wanted.resources());
-      case Hinted hinted -> Hints.hinted(state, hinted);
+      case WatchesWanted wanted -> EarlyMonitors.watchesWanted(state, wanted.resources());
+      case Hinted hinted -> EarlyMonitors.hinted(state, hinted);
       case Restarted(long atMillis) -> restarted(state, atMillis, /* agentsGoOn= */ false);
       case Reconnected(long atMillis) -> restarted(state, atMillis, /* agentsGoOn= */ true);
-      case Joined joined -> Connections.joined(state, joined);
-      case ConnectionLost(long atMillis) -> Connections.lost(state, atMillis);
+      case Joined joined -> RemoteConnectionSteps.joined(state, joined);
+      case ConnectionLost(long atMillis) -> RemoteConnectionSteps.lost(state, atMillis);
     };
   }
 
@@ -110,7 +110,7 @@ public final class ExecutorMachine
 
   /** Reports the expected result in advance. The first run then reports only a change. */
   static ManagedResource confirmed(ExecutorStepBuilder draft, ManagedResource resource, Call call) {
-    Entry entry = call.unrun(new Outcome(call.order().key().targetRc(), Outcome.DONE, ""));
+    RecordedResult entry = call.unrun(new Outcome(call.order().key().targetRc(), Outcome.DONE, ""));
     draft.act(new Tell(entry));
     return resource
         .recur(Recurrence.first(call).told(entry.outcome()))
@@ -187,7 +187,7 @@ public final class ExecutorMachine
 
   /** A failed monitor also restarts its interval, so that the clean-up's probe runs first. */
   private static void forgetFailure(
-      ExecutorStepBuilder draft, ManagedResource resource, Entry failure) {
+      ExecutorStepBuilder draft, ManagedResource resource, RecordedResult failure) {
     draft.put(resource.withoutFailure(failure));
     Optional.ofNullable(resource.recurring().get(failure.order().operation()))
         .filter(recurrence -> !recurrence.isNews(failure.outcome()))
@@ -203,7 +203,7 @@ public final class ExecutorMachine
     }
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
     Call call = found.get().running().orElseThrow();
-    Entry entry = entry(call, event);
+    RecordedResult entry = entry(call, event);
     if (Tolerance.allows(state.watches(), found.get(), entry)) {
       Tolerance.tryAgain(draft, found.get(), entry);
       return draft.step();
@@ -213,11 +213,12 @@ public final class ExecutorMachine
         mayRun ? found.get() : found.get().with(found.get().claim().after(entry));
     if (resource.unwanted()) {
       boolean killed = call.operation().isMonitor() || call.operation().isRecurring();
-      draft.put(killed ? resource.idle() : Connections.returnChanges(draft, resource.idle()));
+      draft.put(
+          killed ? resource.idle() : RemoteConnectionSteps.returnChanges(draft, resource.idle()));
     } else if (call.isReprobe()) {
       Reprobes.ended(draft, resource, entry);
     } else if (call.operation().isRecurring()) {
-      endedRecurring(draft, resource.idle(), Hints.explained(state.watches(), entry));
+      endedRecurring(draft, resource.idle(), EarlyMonitors.explained(state.watches(), entry));
     } else if (event.outcome().opStatus() == Outcome.CANCELLED) {
       draft.put(resource.idle());
       draft.act(new Tell(entry));
@@ -248,20 +249,20 @@ public final class ExecutorMachine
   }
 
   private static void endedRecurring(
-      ExecutorStepBuilder draft, ManagedResource resource, Entry entry) {
+      ExecutorStepBuilder draft, ManagedResource resource, RecordedResult entry) {
     Recurrence before = resource.recurring().get(entry.order().operation());
     if (before == null) {
       throw new IllegalStateException("nobody wants the result of call " + entry.callId());
     }
     Recurrence recurrence = before.after(0);
     ManagedResource next = before.call().failures() == 0 ? resource : resource.recur(recurrence);
-    if (Hints.answered(draft, entry)) {
+    if (EarlyMonitors.answered(draft, entry)) {
       next = next.queue(recurrence.call());
     } else {
       draft.act(new SetTimer(entry.callId(), entry.order().operation().intervalMillis()));
     }
     if (recurrence.isNews(entry.outcome())) {
-      Entry news = next.history().dated(entry);
+      RecordedResult news = next.history().dated(entry);
       draft.put(next.recur(recurrence.told(news.outcome())).with(next.history().with(news)));
       draft.act(new Tell(news));
     } else {
@@ -269,13 +270,13 @@ public final class ExecutorMachine
     }
   }
 
-  private static Entry entry(Call call, Ended event) {
+  private static RecordedResult entry(Call call, Ended event) {
     long queued = call.again() ? 0 : Math.max(0, event.startedMillis() - call.orderedMillis());
-    return new Entry(
+    return new RecordedResult(
         call.id(),
         call.order(),
         event.outcome(),
-        new Entry.Times(event.startedMillis(), queued, event.tookMillis()));
+        new RecordedResult.Times(event.startedMillis(), queued, event.tookMillis()));
   }
 
   private static Step<ExecutorState, ExecutorEffect> timerFired(ExecutorState state, long callId) {
@@ -329,8 +330,9 @@ public final class ExecutorMachine
       boolean obeyed = call.again() || call.epoch().equals(draft.state().epoch());
       return obeyed ? queued : giveUp(draft, queued, ImmutableList.of(anew), Outcome.SUPERSEDED);
     }
-    Entry entry =
-        new Entry(call.id(), call.order(), Outcome.INTERRUPTED, new Entry.Times(atMillis, 0, 0));
+    RecordedResult entry =
+        new RecordedResult(
+            call.id(), call.order(), Outcome.INTERRUPTED, new RecordedResult.Times(atMillis, 0, 0));
     draft.act(new Tell(entry));
     return resource.idle().with(resource.history().with(entry));
   }

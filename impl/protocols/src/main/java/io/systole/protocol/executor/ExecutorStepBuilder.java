@@ -82,7 +82,7 @@ final class ExecutorStepBuilder {
     runWhatMayRun();
     boolean sameList = before.watches().wanted().equals(state.watches().wanted());
     for (String id : sameList ? state.resources().changed() : state.resources().keySet()) {
-      Hints.follow(this, before, id);
+      EarlyMonitors.follow(this, before, id);
     }
     if (orderReleased) {
       remember.add(new RememberReceived(state.received(), state.lastCallId()));

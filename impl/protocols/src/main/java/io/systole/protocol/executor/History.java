@@ -15,9 +15,9 @@ import java.util.stream.Stream;
  * @param notified the last notification that has ended; not stored in the journal
  */
 public record History(
-    Optional<Entry> last,
-    ImmutableSortedMap<OperationKey, Entry> recurring,
-    Optional<Entry> failure,
+    Optional<RecordedResult> last,
+    ImmutableSortedMap<OperationKey, RecordedResult> recurring,
+    Optional<RecordedResult> failure,
     Optional<TransitionKey> notified) {
 
   private static final long READERS_TICK_MILLIS = 1000;
@@ -27,9 +27,9 @@ public record History(
 
   /** A history without a notification. */
   History(
-      Optional<Entry> last,
-      ImmutableSortedMap<OperationKey, Entry> recurring,
-      Optional<Entry> failure) {
+      Optional<RecordedResult> last,
+      ImmutableSortedMap<OperationKey, RecordedResult> recurring,
+      Optional<RecordedResult> failure) {
     this(last, recurring, failure, Optional.empty());
   }
 
@@ -45,12 +45,12 @@ public record History(
   }
 
   /** Adds a result as the last operation, recurring result, failure or notification. */
-  History with(Entry entry) {
+  History with(RecordedResult entry) {
     OperationKey operation = entry.order().operation();
     if (operation.isNotification()) {
       return withNotification(entry.order().key());
     }
-    Optional<Entry> newFailure = entry.isFailure() ? Optional.of(entry) : failure;
+    Optional<RecordedResult> newFailure = entry.isFailure() ? Optional.of(entry) : failure;
     if (!operation.isRecurring()) {
       return new History(Optional.of(entry), recurring, newFailure, notified);
     }
@@ -66,7 +66,7 @@ public record History(
    * distinguish the results of one call only by this time, in whole seconds, and the node's clock
    * may have been set back between them.
    */
-  Entry dated(Entry entry) {
+  RecordedResult dated(RecordedResult entry) {
     long notBefore =
         Stream.concat(recurring.values().stream(), failure.stream())
             .filter(earlier -> earlier.callId() == entry.callId())

@@ -34,7 +34,7 @@ public enum LocalClaim {
   }
 
   /** The claim after a result. */
-  LocalClaim after(Entry entry) {
+  LocalClaim after(RecordedResult entry) {
     OperationOrder order = entry.order();
     if (entry.showsStopped() || order.agent().isFenceDevice() || order.agent().isConnection()) {
       return NONE;
@@ -49,7 +49,7 @@ public enum LocalClaim {
   }
 
   /** Only a probe lowers a claim. After a failed monitor the resource may be active. */
-  private LocalClaim afterMonitor(Entry entry) {
+  private LocalClaim afterMonitor(RecordedResult entry) {
     Outcome outcome = entry.outcome();
     boolean done = outcome.opStatus() == Outcome.DONE;
     if (outcome.opStatus() == Outcome.CANCELLED

@@ -92,7 +92,7 @@ public final class LrmHistory {
    * Returns the {@code <lrm_resource>} for one result, with its entry and, if it failed, a failure
    * entry. For a notification or a cancelled call the element has no children.
    */
-  public static Element result(Entry entry, NodeName node) {
+  public static Element result(RecordedResult entry, NodeName node) {
     OperationOrder order = entry.order();
     History only =
         entry.outcome().opStatus() == Outcome.CANCELLED ? History.EMPTY : History.EMPTY.with(entry);
@@ -104,12 +104,14 @@ public final class LrmHistory {
    * The {@code <lrm_resource>} that shows an order as pending. As in Pacemaker, it has no call id.
    */
   public static Element pending(OperationOrder order, NodeName node, long sinceMillis) {
-    Entry entry = new Entry(-1, order, Outcome.UNDER_WAY, new Entry.Times(sinceMillis, 0, 0));
+    RecordedResult entry =
+        new RecordedResult(
+            -1, order, Outcome.UNDER_WAY, new RecordedResult.Times(sinceMillis, 0, 0));
     return resource(order.resource(), order.agent(), ImmutableList.of(pendingEntry(entry, node)));
   }
 
   /** A pending entry has an id of its own, so that it does not replace the last result. */
-  private static Element pendingEntry(Entry entry, NodeName node) {
+  private static Element pendingEntry(RecordedResult entry, NodeName node) {
     OperationOrder order = entry.order();
     return operation(order.resource() + "_pending_" + order.operation(), entry, node);
   }
@@ -177,10 +179,10 @@ public final class LrmHistory {
     return all.build();
   }
 
-  private static Element operation(String id, Entry entry, NodeName node) {
+  private static Element operation(String id, RecordedResult entry, NodeName node) {
     OperationOrder order = entry.order();
     Outcome outcome = entry.outcome();
-    Entry.Times times = entry.times();
+    RecordedResult.Times times = entry.times();
     Element.Builder operation =
         Element.builder("lrm_rsc_op")
             .attribute("id", id)

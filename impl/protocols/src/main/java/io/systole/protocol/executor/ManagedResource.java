@@ -83,7 +83,7 @@ public record ManagedResource(
             agent.isConnection()
                 && last.outcome().rcCode() == OcfResult.OK
                 && history.failure().filter(failed -> failed.callId() > last.callId()).isEmpty())
-        .map(Entry::order)
+        .map(RecordedResult::order)
         .filter(
             order -> !order.operation().isStop() && order.operation().task() != Task.MIGRATE_TO);
   }
@@ -130,7 +130,9 @@ public record ManagedResource(
 
   /** Returns the order whose agent and parameters identify the resource that the node holds. */
   public Optional<OperationOrder> holdingOrder() {
-    return started.or(() -> running.map(Call::order)).or(() -> history.last().map(Entry::order));
+    return started
+        .or(() -> running.map(Call::order))
+        .or(() -> history.last().map(RecordedResult::order));
   }
 
   /**
@@ -217,7 +219,7 @@ public record ManagedResource(
    * proves the recovery from an older failure. A probe that finds the resource gets the start's
    * parameters.
    */
-  Entry recorded(Entry entry) {
+  RecordedResult recorded(RecordedResult entry) {
     if (entry.order().operation().isProbe() && entry.outcome().findsActive()) {
       return started
           .filter(start -> start.agent().equals(entry.order().agent()))
@@ -236,14 +238,14 @@ public record ManagedResource(
     }
     return entry.order().operation().isReload() && !entry.isFailure()
         ? entry.as(
-            history.last().filter(Entry::showsPromoted).isPresent()
+            history.last().filter(RecordedResult::showsPromoted).isPresent()
                 ? Task.PROMOTE.word()
                 : Task.START.word())
         : entry;
   }
 
   /** Whether a probe found nothing, but used other parameters than the last start. */
-  boolean mayRunAsStarted(Entry entry) {
+  boolean mayRunAsStarted(RecordedResult entry) {
     OperationOrder probe = entry.order();
     return probe.operation().isProbe()
         && entry.outcome().rcCode() == OcfResult.NOT_RUNNING
@@ -278,7 +280,7 @@ public record ManagedResource(
    *
    * <p>Spec: ParametersNode!Ended.
    */
-  ManagedResource ended(Entry entry) {
+  ManagedResource ended(RecordedResult entry) {
     OperationKey operation = entry.order().operation();
     ManagedResource ended = idle().with(history.with(recorded(entry)));
     boolean foundStopped = operation.isProbe() && entry.outcome().rcCode() == OcfResult.NOT_RUNNING;
@@ -297,7 +299,7 @@ public record ManagedResource(
   }
 
   /** Removes the failure. A recurring operation that still fails will report it again. */
-  ManagedResource withoutFailure(Entry failure) {
+  ManagedResource withoutFailure(RecordedResult failure) {
     ManagedResource cleaned = with(history.withoutFailure());
     return Optional.ofNullable(recurring.get(failure.order().operation()))
         .filter(recurrence -> !recurrence.isNews(failure.outcome()))

@@ -33,13 +33,13 @@ final class Reprobes {
   /** The resource after a restart of the executor: forgotten, or with a reprobe waiting. */
   static ManagedResource reprobed(
       ExecutorStepBuilder draft, ManagedResource resource, long atMillis) {
-    Optional<Entry> last = resource.history().last();
+    Optional<RecordedResult> last = resource.history().last();
     // Fence devices and connections exist only in the executor, so nothing else changes them.
     boolean internal = resource.agent().isFenceDevice() || resource.agent().isConnection();
-    if (internal || last.flatMap(Entry::shownState).isEmpty()) {
+    if (internal || last.flatMap(RecordedResult::shownState).isEmpty()) {
       return resource;
     }
-    Entry entry = last.get();
+    RecordedResult entry = last.get();
     boolean ordered = Iterables.any(resource.active(), Reprobes::showsState);
     if (entry.showsStopped() && mayBeForgotten(resource, entry)) {
       if (!ordered) {
@@ -67,7 +67,7 @@ final class Reprobes {
   }
 
   /** Handles a reprobe's result. A monitor, if any, reports a difference, as a failure. */
-  static void ended(ExecutorStepBuilder draft, ManagedResource resource, Entry found) {
+  static void ended(ExecutorStepBuilder draft, ManagedResource resource, RecordedResult found) {
     boolean news =
         found.outcome().opStatus() != Outcome.NOT_CONNECTED
             && resource
@@ -93,7 +93,7 @@ final class Reprobes {
 
   /** The stop of an active resource does not wait for a reprobe, which may hang. */
   static ManagedResource beforeStop(ExecutorStepBuilder draft, ManagedResource resource) {
-    if (resource.history().last().filter(Entry::showsStopped).isPresent()) {
+    if (resource.history().last().filter(RecordedResult::showsStopped).isPresent()) {
       return resource;
     }
     Optional<Call> running = resource.running().filter(Call::isReprobe);
@@ -108,7 +108,7 @@ final class Reprobes {
   }
 
   /** A remote node's executor must not forget, since the CIB keeps all that it has reported. */
-  private static boolean mayBeForgotten(ManagedResource resource, Entry last) {
+  private static boolean mayBeForgotten(ManagedResource resource, RecordedResult last) {
     return resource.history().failure().isEmpty()
         && resource.recurring().isEmpty()
         && !last.order().parameters().containsKey(OperationOrder.LAST_REMOTE_CALL);

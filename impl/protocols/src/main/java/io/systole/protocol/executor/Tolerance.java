@@ -18,7 +18,7 @@ final class Tolerance {
   private Tolerance() {}
 
   /** Whether the resource's running call is retried after this result. */
-  static boolean allows(Watches watches, ManagedResource resource, Entry result) {
+  static boolean allows(Watches watches, ManagedResource resource, RecordedResult result) {
     Call call = resource.running().orElseThrow();
     return result.outcome().isFailureOf(call.order())
         && !resource.unwanted()
@@ -30,7 +30,7 @@ final class Tolerance {
   }
 
   /** Schedules the retry. Only a recurring call lets other calls run meanwhile. */
-  static void tryAgain(ExecutorStepBuilder draft, ManagedResource resource, Entry result) {
+  static void tryAgain(ExecutorStepBuilder draft, ManagedResource resource, RecordedResult result) {
     Call call = resource.running().orElseThrow();
     long failures = call.failures() + 1;
     if (call.operation().isRecurring()) {
@@ -39,7 +39,7 @@ final class Tolerance {
               ? resource
               : ExecutorMachine.confirmed(draft, resource, call);
       draft.put(good.idle().recur(recurrence(good, call).after(failures)));
-      Hints.drop(draft, resource.id(), call);
+      EarlyMonitors.drop(draft, resource.id(), call);
       draft.act(new TellTolerated(result, failures));
       draft.act(new SetTimer(call.id(), call.order().policy().pauseMillis(failures)));
     } else {
@@ -51,7 +51,7 @@ final class Tolerance {
   }
 
   /** Whether a failure may be temporary. Hard errors and unexpected states are not. */
-  private static boolean mayPass(Entry result) {
+  private static boolean mayPass(RecordedResult result) {
     Outcome outcome = result.outcome();
     OperationOrder order = result.order();
     Task task = order.operation().task();

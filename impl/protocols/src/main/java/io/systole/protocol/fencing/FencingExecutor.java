@@ -131,7 +131,7 @@ final class FencingExecutor {
 
   /** A result for this node's own request needs no message. Spec: {@code FencingNode!Report}. */
   private static PartialStep report(FencingState state, Executed answer) {
-    return DeviceOrders.answered(state, state.self(), answer)
+    return DeviceSequencer.answered(state, state.self(), answer)
         .orElseGet(() -> PartialStep.to(state, new Multicast(answer)));
   }
 

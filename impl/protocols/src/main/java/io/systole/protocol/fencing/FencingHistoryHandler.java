@@ -63,7 +63,7 @@ final class FencingHistoryHandler {
                         || isOf(r, s.self(), s.incarnation())
                         || !s.isMember(r.id().originator())))
         .then(FencingHistoryHandler::settleOwn)
-        .then(s -> DeviceOrders.repeatTo(s, sender))
+        .then(s -> DeviceSequencer.repeatTo(s, sender))
         .then(s ->
             hasOldOfOurs(aware.with(merged))
                 ? PartialStep.to(s, sendHistory(s))

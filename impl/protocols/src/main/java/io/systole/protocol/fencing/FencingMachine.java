@@ -87,7 +87,7 @@ public final class FencingMachine implements Machine<FencingState, FencingEvent,
       case Query query -> DeviceQueryHandler.asked(state, sender, query);
       case QueryReply reply -> FencingOriginator.replied(state, sender, reply);
       case Execute execute -> FencingExecutor.ordered(state, sender, execute);
-      case Executed executed -> DeviceOrders.executed(state, sender, executed);
+      case Executed executed -> DeviceSequencer.executed(state, sender, executed);
       case Result result -> FencingHistoryHandler.concluded(state, sender, result);
       case History history -> FencingHistoryHandler.told(state, sender, history);
     };
@@ -96,7 +96,7 @@ public final class FencingMachine implements Machine<FencingState, FencingEvent,
   private static Step<FencingState, FencingEffect> fire(FencingState state, FencingTimer timer) {
     return switch (timer) {
       case QueryTimer query -> FencingOriginator.queryTimedOut(state, query.operation());
-      case ExecuteTimer execute -> DeviceOrders.timedOut(state, execute.call());
+      case ExecuteTimer execute -> DeviceSequencer.timedOut(state, execute.call());
       case RoundTimer round -> FencingOriginator.roundTimedOut(state, round.operation());
       case DelayTimer delay -> FencingExecutor.delayOver(state, delay.call());
     };

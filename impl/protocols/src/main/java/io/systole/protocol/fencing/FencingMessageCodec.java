@@ -30,7 +30,7 @@ public final class FencingMessageCodec {
     return switch (message) {
       case Query query ->
           coordinated("query", query.epoch())
-              .child(FencingRecords.encode(query.operation()))
+              .child(FencingRecordXml.encode(query.operation()))
               .children(nodes(query.expected()))
               .build();
       case QueryReply reply ->
@@ -51,7 +51,7 @@ public final class FencingMessageCodec {
       case History history ->
           coordinated("history", history.epoch())
               .attribute("incarnation", history.incarnation())
-              .children(history.records().stream().map(FencingRecords::encode).toList())
+              .children(history.records().stream().map(FencingRecordXml::encode).toList())
               .build();
     };
   }
@@ -69,7 +69,7 @@ public final class FencingMessageCodec {
     return switch (element.name()) {
       case "query" ->
           new Query(
-              FencingRecords.decode(only(element, "operation")), nodes(element), epoch(element));
+              FencingRecordXml.decode(only(element, "operation")), nodes(element), epoch(element));
       case "query-reply" ->
           new QueryReply(
               operation(element),
@@ -91,7 +91,7 @@ public final class FencingMessageCodec {
               covered(element));
       case "result" ->
           new Result(
-              FencingRecords.decode(only(element, "operation")),
+              FencingRecordXml.decode(only(element, "operation")),
               covered(element),
               element.attribute("by-hand", "false").equals("true"));
       case "history" ->
@@ -99,7 +99,7 @@ public final class FencingMessageCodec {
               RequiredAttributes.number(element, "incarnation"),
               epoch(element),
               element.children("operation").stream()
-                  .map(FencingRecords::decode)
+                  .map(FencingRecordXml::decode)
                   .collect(ImmutableList.toImmutableList()));
       default ->
           throw new IllegalArgumentException(
@@ -113,7 +113,7 @@ public final class FencingMessageCodec {
       builder.attribute("by-hand", "true");
     }
     return builder
-        .child(FencingRecords.encode(result.record()))
+        .child(FencingRecordXml.encode(result.record()))
         .children(covered(result.covered()))
         .build();
   }
@@ -209,7 +209,7 @@ public final class FencingMessageCodec {
   }
 
   private static OperationId operation(Element element) {
-    return FencingRecords.id(RequiredAttributes.text(element, "operation"));
+    return FencingRecordXml.id(RequiredAttributes.text(element, "operation"));
   }
 
   private static String word(AgentOutcome outcome) {

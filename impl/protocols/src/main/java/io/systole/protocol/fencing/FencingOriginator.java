@@ -82,7 +82,7 @@ final class FencingOriginator {
     ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers =
         ImmutableSortedMap.of(state.self(), ImmutableList.of(offer));
     return giveTime(state.with(state.history().plus(operation)), round, offers)
-        .then(s -> DeviceOrders.tryOwn(s, round, offer))
+        .then(s -> DeviceSequencer.tryOwn(s, round, offer))
         .and(new Multicast(new Query(operation, ImmutableSortedSet.of(), round.request().epoch())));
   }
 
@@ -202,13 +202,13 @@ final class FencingOriginator {
 
   private static PartialStep begin(
       FencingState state, Round round, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
-    return giveTime(state, round, offers).then(s -> DeviceOrders.begin(s, round, offers));
+    return giveTime(state, round, offers).then(s -> DeviceSequencer.begin(s, round, offers));
   }
 
   /** Restarts the round's timer with the time that the offered devices need. */
   private static PartialStep giveTime(
       FencingState state, Round round, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
-    Duration time = OperationTime.of(round.request(), offers);
+    Duration time = OperationTimeout.of(round.request(), offers);
     return PartialStep.to(state, new StartTimer(new RoundTimer(round.id()), time));
   }
 
@@ -220,7 +220,7 @@ final class FencingOriginator {
     }
     Round round = known.get();
     String reason = Conclusion.TIME_OVER + doing(round.phase());
-    return conclude(state, round, DeviceOrders.timeOver(state, round, reason)).step();
+    return conclude(state, round, DeviceSequencer.timeOver(state, round, reason)).step();
   }
 
   /**
@@ -312,7 +312,7 @@ final class FencingOriginator {
       case Announced _, Following _ -> announce(state, round);
       case Querying _ -> leavePhase(state, round).then(s -> announce(s, round));
       case Executing executing ->
-          announce(state, round).then(s -> DeviceOrders.resume(s, executing));
+          announce(state, round).then(s -> DeviceSequencer.resume(s, executing));
       case Concluding concluding -> PartialStep.to(state, new Multicast(concluding.result()));
     };
   }

@@ -34,7 +34,7 @@ public final class Leadership
 
   /** The votes that this node sends with its join request. Older versions ignore the votes. */
   public Optional<VoteReport> report(LeadershipState state) {
-    return Optional.of(state.ledger()).filter(votes(state)::takesPart).map(VoteLedger::report);
+    return Optional.of(state.ledger()).filter(votes(state)::takesPart).map(VoteState::report);
   }
 
   @Override

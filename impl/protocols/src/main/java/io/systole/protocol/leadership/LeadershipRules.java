@@ -30,7 +30,7 @@ final class LeadershipRules {
   private final LeadershipState state;
   private final RoundFacts roundFacts;
   private final View view;
-  private final PartFacts facts;
+  private final PartitionFacts facts;
 
   LeadershipRules(NodeName self, NodeList nodes, LeadershipState state, RoundFacts roundFacts) {
     this.self = self;
@@ -38,7 +38,7 @@ final class LeadershipRules {
     this.state = state;
     this.roundFacts = roundFacts;
     this.view = roundFacts.view();
-    this.facts = new PartFacts(nodes, state, roundFacts);
+    this.facts = new PartitionFacts(nodes, state, roundFacts);
   }
 
   /** Decides whether the round begins a term, once the members have requested to join. */
@@ -62,7 +62,7 @@ final class LeadershipRules {
   }
 
   private Optional<TermDecision> byVotes() {
-    VoteLedger ledger = state.ledger();
+    VoteState ledger = state.ledger();
     if (!view.quorate() || !countsVotes()) {
       return Optional.empty();
     }

@@ -5,7 +5,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.Keepers;
-import io.systole.protocol.cib.Obstacle;
+import io.systole.protocol.cib.TermObstacle;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,20 +22,20 @@ import java.util.Set;
  */
 @RecordBuilder
 public record LeadershipState(
-    PartMemory part,
+    PartitionMemory part,
     Optional<DecidedRound> decided,
     boolean quorateOnce,
-    VoteLedger ledger,
+    VoteState ledger,
     Optional<NodeList> listed,
     Optional<ViewId> failedIn)
     implements LeadershipStateBuilder.With {
 
   public static final LeadershipState NONE =
       new LeadershipState(
-          PartMemory.NONE,
+          PartitionMemory.NONE,
           Optional.empty(),
           false,
-          VoteLedger.of(Optional.of(Votes.NONE)),
+          VoteState.of(Optional.of(Votes.NONE)),
           Optional.empty(),
           Optional.empty());
 
@@ -45,14 +45,14 @@ public record LeadershipState(
    * @param stored the votes on stable storage; empty if they can't be read
    */
   public static LeadershipState initial(Optional<Votes> stored) {
-    return NONE.with(VoteLedger.of(stored));
+    return NONE.with(VoteState.of(stored));
   }
 
   /** A round, with the decision that the replicas have received for it. */
   public record DecidedRound(Epoch round, TermDecision decision) {}
 
   /** Why this DC's last round has begun no term. */
-  public Optional<Obstacle> obstacle() {
+  public Optional<TermObstacle> obstacle() {
     return decided.flatMap(last -> last.decision().obstacle());
   }
 
@@ -79,11 +79,11 @@ public record LeadershipState(
     return withQuorateOnce(quorateOnce || quorate);
   }
 
-  LeadershipState with(PartMemory next) {
+  LeadershipState with(PartitionMemory next) {
     return withPart(next);
   }
 
-  LeadershipState with(VoteLedger next) {
+  LeadershipState with(VoteState next) {
     return withLedger(next);
   }
 

@@ -6,8 +6,8 @@ import com.google.common.base.Joiner;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.cib.CibRefusal;
-import io.systole.protocol.cib.Obstacle;
-import io.systole.protocol.cib.Obstacle.Awaits;
+import io.systole.protocol.cib.TermObstacle;
+import io.systole.protocol.cib.TermObstacle.Awaits;
 import java.util.Set;
 
 /**
@@ -21,14 +21,14 @@ record Obstacles(NodeName self, NodeName holder, RoundFacts roundFacts, Set<Node
   private static final String REFUSED = "the configuration can't be changed ";
 
   /** The obstacle of a partition that has no basis for a term. */
-  Obstacle of(PartFacts facts) {
+  TermObstacle of(PartitionFacts facts) {
     Part part = facts.part();
     if (part.awaitsFencing()) {
       return untilFenced(facts.unfenced());
     }
     boolean running = part.has(Part.Fact.RUNS_RESOURCES) || roundFacts.choices().freezes();
     Set<NodeName> absent = facts.absent();
-    return new Obstacle(
+    return new TermObstacle(
         REFUSED + cause(part, absent),
         absent.isEmpty()
             ? CibRefusal.NO_QUORUM.remedy()
@@ -37,8 +37,8 @@ record Obstacles(NodeName self, NodeName holder, RoundFacts roundFacts, Set<Node
   }
 
   /** The obstacle of a round whose term needs the failed disk of one of {@code nodes}. */
-  static Obstacle ofDisks(Set<NodeName> nodes) {
-    return new Obstacle(
+  static TermObstacle ofDisks(Set<NodeName> nodes) {
+    return new TermObstacle(
         REFUSED
             + "while the disk of "
             + names(nodes)
@@ -47,8 +47,8 @@ record Obstacles(NodeName self, NodeName holder, RoundFacts roundFacts, Set<Node
         Awaits.NOTHING);
   }
 
-  private static Obstacle untilFenced(Set<NodeName> nodes) {
-    return new Obstacle(
+  private static TermObstacle untilFenced(Set<NodeName> nodes) {
+    return new TermObstacle(
         REFUSED
             + "until "
             + names(nodes)

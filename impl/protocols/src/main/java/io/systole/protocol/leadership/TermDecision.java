@@ -2,7 +2,7 @@ package io.systole.protocol.leadership;
 
 import io.systole.cib.lineage.Basis;
 import io.systole.protocol.cib.Keepers;
-import io.systole.protocol.cib.Obstacle;
+import io.systole.protocol.cib.TermObstacle;
 import java.util.Optional;
 
 /**
@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param keepers the replicas that count in the term; if empty, any quorum of the view counts
  * @param obstacle the reason why the round begins no term; empty if a term begins
  */
-public record TermDecision(Optional<Keepers> keepers, Optional<Obstacle> obstacle) {
+public record TermDecision(Optional<Keepers> keepers, Optional<TermObstacle> obstacle) {
 
   /** A term in which any quorum of the view can store a change. */
   public static final TermDecision OF_QUORUM = new TermDecision(Optional.empty(), Optional.empty());
@@ -21,7 +21,7 @@ public record TermDecision(Optional<Keepers> keepers, Optional<Obstacle> obstacl
   }
 
   /** The round begins no term. */
-  public static TermDecision none(Obstacle obstacle) {
+  public static TermDecision none(TermObstacle obstacle) {
     return new TermDecision(Optional.empty(), Optional.of(obstacle));
   }
 

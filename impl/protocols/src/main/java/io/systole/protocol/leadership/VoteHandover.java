@@ -28,13 +28,13 @@ final class VoteHandover {
     this.rules = nodes.rules();
   }
 
-  boolean takesPart(VoteLedger ledger) {
+  boolean takesPart(VoteState ledger) {
     return nodes.handsOver() || ledger.known().anyAway(rules.all());
   }
 
   /** Adds an entry for this node's vote, which shows the peers that this node counts votes. */
   void enter(Draft<LeadershipState, LeadershipEffect> draft) {
-    VoteLedger ledger = draft.state().ledger();
+    VoteState ledger = draft.state().ledger();
     if (takesPart(ledger) || !ledger.known().equals(Votes.NONE)) {
       put(draft, ledger.knowing(ledger.known().including(self, rules.all())));
     }
@@ -43,7 +43,7 @@ final class VoteHandover {
   /** Spec: {@code Handover!Received}. */
   void received(
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.ReportReceived received) {
-    VoteLedger ledger = draft.state().ledger();
+    VoteState ledger = draft.state().ledger();
     NodeName sender = received.sender();
     if (received.report().isEmpty()) {
       put(draft, ledger.withReports(SortedCollections.without(ledger.reports(), sender)));
@@ -76,11 +76,11 @@ final class VoteHandover {
             .filter(Keepers::isUnanimous)
             .map(Keepers::nodes)
             .or(() -> Optional.of(rules.all()).filter(all -> allTookPart && all.size() == 2));
-    VoteLedger ledger =
+    VoteState ledger =
         state
             .ledger()
             .withTerm(
-                unanimous.map(all -> new VoteLedger.Term(round.round(), all, keepers.isPresent())));
+                unanimous.map(all -> new VoteState.Term(round.round(), all, keepers.isPresent())));
     put(
         draft,
         allTookPart && ledger.storage().kept().isEmpty()
@@ -92,7 +92,7 @@ final class VoteHandover {
 
   /** Leaves, after a handover if other nodes need the votes. Spec: {@code Handover!Leaves}. */
   void leave(Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.LeaveOrdered ordered) {
-    VoteLedger ledger = draft.state().ledger();
+    VoteState ledger = draft.state().ledger();
     if (ledger.leaving()) {
       return;
     }
@@ -116,19 +116,19 @@ final class VoteHandover {
    * its vote, so that any majority can start again. In a two-node cluster that would gain nothing.
    */
   private ImmutableSortedSet<NodeName> rest(
-      VoteLedger ledger, VoteLedger.Term term, LeadershipEvent.LeaveOrdered ordered) {
+      VoteState ledger, VoteState.Term term, LeadershipEvent.LeaveOrdered ordered) {
     return SortedCollections.only(
         others(ledger, term), node -> rules.all().size() == 2 || !ordered.leaving().contains(node));
   }
 
-  private ImmutableSortedSet<NodeName> others(VoteLedger ledger, VoteLedger.Term term) {
+  private ImmutableSortedSet<NodeName> others(VoteState ledger, VoteState.Term term) {
     ImmutableSortedSet<NodeName> gone = ledger.reporting(VoteReport::leaving);
     return SortedCollections.only(
         term.keepers(), node -> !node.equals(self) && !gone.contains(node));
   }
 
   /** The term in which votes may move, while this node has taken part in no later round. */
-  private static Optional<VoteLedger.Term> term(VoteLedger ledger, Optional<Epoch> offer) {
+  private static Optional<VoteState.Term> term(VoteState ledger, Optional<Epoch> offer) {
     return ledger
         .term()
         .filter(term -> offer.equals(Optional.of(term.epoch())))
@@ -137,8 +137,8 @@ final class VoteHandover {
 
   /** Returns votes to their owners, and stores changes. Spec: {@code Handover!Returns}. */
   void settle(Draft<LeadershipState, LeadershipEffect> draft, Optional<Epoch> offer) {
-    VoteLedger before = draft.state().ledger();
-    VoteLedger ledger =
+    VoteState before = draft.state().ledger();
+    VoteState ledger =
         term(before, offer)
             .filter(_ -> !before.leaving())
             .map(term -> rules.returned(before.intended(), self, others(before, term)))
@@ -158,7 +158,7 @@ final class VoteHandover {
 
   /** Spec: {@code Handover!Stored}. */
   static void stored(Draft<LeadershipState, LeadershipEffect> draft, Votes stored) {
-    VoteLedger ledger =
+    VoteState ledger =
         draft.state().ledger().knowing(stored).withStorage(Optional.of(stored), false);
     boolean done = ledger.moves().filter(moves -> stored.merged(moves).equals(stored)).isPresent();
     put(draft, done ? ledger.withMoves(Optional.empty()) : ledger);
@@ -176,7 +176,7 @@ final class VoteHandover {
   }
 
   static void overdue(Draft<LeadershipState, LeadershipEffect> draft) {
-    VoteLedger ledger = draft.state().ledger();
+    VoteState ledger = draft.state().ledger();
     if (ledger.leaving()) {
       draft.emit(leaveWithout());
     } else {
@@ -191,7 +191,7 @@ final class VoteHandover {
             + " configuration until it is back");
   }
 
-  private static void put(Draft<LeadershipState, LeadershipEffect> draft, VoteLedger ledger) {
+  private static void put(Draft<LeadershipState, LeadershipEffect> draft, VoteState ledger) {
     draft.set(draft.state().with(ledger));
   }
 }

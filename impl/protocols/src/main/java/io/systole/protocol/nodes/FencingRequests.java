@@ -49,7 +49,7 @@ final class FencingRequests {
 
   /** Repeats requests that the fencer has lost or declined. */
   static void repeat(
-      Draft<NodesState, NodesEffect> draft, Situation situation, Predicate<NodeName> targets) {
+      Draft<NodesState, NodesEffect> draft, FencingContext situation, Predicate<NodeName> targets) {
     draft
         .state()
         .dcRound()
@@ -62,7 +62,7 @@ final class FencingRequests {
       Draft<NodesState, NodesEffect> draft,
       NodeName target,
       FencingTask task,
-      Situation situation) {
+      FencingContext situation) {
     NodesState state = draft.state();
     // For a barred node, a valid fencing request is already pending.
     if (!situation.fencer() || state.bars(target)) {
@@ -73,7 +73,7 @@ final class FencingRequests {
     }
     boolean staysOff =
         task.action().equals("reboot")
-            && RestlessNodes.mustStayOff(state.tracker(), target, situation);
+            && FlappingNodes.mustStayOff(state.tracker(), target, situation);
     draft.emit(
         new NodesEffect.Fence(
             situation.seen(),
@@ -133,7 +133,7 @@ final class FencingRequests {
   /** Retries fencings with corrected devices, directly if the scheduler knows no device yet. */
   static void corrected(
       Draft<NodesState, NodesEffect> draft, NodesEvent.DevicesCorrected corrected) {
-    Situation situation = corrected.situation();
+    FencingContext situation = corrected.situation();
     if (draft.state().dcRound().isEmpty()) {
       draft.refuse(NodesRefusal.NOT_DC);
       return;

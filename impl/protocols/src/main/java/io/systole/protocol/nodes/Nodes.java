@@ -52,7 +52,7 @@ public final class Nodes implements Machine<NodesState, NodesEvent, NodesEffect>
       // Wait once more: this process itself may have been paused, with the votes in its queue.
       case NodesEvent.SilencePassed _ -> draft.emit(new NodesEffect.StartLastCall());
       case NodesEvent.PlanStarted _ -> results.releaseEarly(draft);
-      case NodesEvent.FencerConnected(Situation situation) ->
+      case NodesEvent.FencerConnected(FencingContext situation) ->
           FencingRequests.repeat(draft, situation, _ -> true);
       case NodesEvent.FencerLost _ ->
           draft.set(state.withAdmission(old -> old.abandoned(old.awaited().keySet())));
@@ -60,7 +60,7 @@ public final class Nodes implements Machine<NodesState, NodesEvent, NodesEffect>
       case NodesEvent.EarlyFencingDeclined declined -> requests.declined(draft, declined);
       case NodesEvent.FenceEnded ended -> results.ended(draft, ended);
       case NodesEvent.PeerFenced fenced -> FencingResults.peerFenced(draft, fenced);
-      case NodesEvent.FencingsCounted counted -> RestlessNodes.counted(draft, counted);
+      case NodesEvent.FencingsCounted counted -> FlappingNodes.counted(draft, counted);
     }
     return draft.step();
   }

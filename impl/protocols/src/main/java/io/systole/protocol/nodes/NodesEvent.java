@@ -84,7 +84,7 @@ public sealed interface NodesEvent {
    *
    * @param empty whether the target is a remote node that is certain to hold nothing
    */
-  record FencingPlanned(NodeName target, FencingTask task, boolean empty, Situation situation)
+  record FencingPlanned(NodeName target, FencingTask task, boolean empty, FencingContext situation)
       implements NodesEvent {}
 
   /**
@@ -93,14 +93,14 @@ public sealed interface NodesEvent {
    * @param term the number of the ended term
    * @param loss the lost nodes, as this node's CIB shows them
    */
-  record TermEnded(Epoch round, long term, NodeLoss loss, Situation situation)
+  record TermEnded(Epoch round, long term, NodeLoss loss, FencingContext situation)
       implements NodesEvent {}
 
   /** The final wait for the missing votes of an election has ended. */
   record LastCallPassed(
       ImmutableSortedSet<NodeName> members,
       ImmutableSortedSet<NodeName> voters,
-      Situation situation)
+      FencingContext situation)
       implements NodesEvent {}
 
   /**
@@ -110,7 +110,7 @@ public sealed interface NodesEvent {
    * @param plannable whether the acknowledged configuration has a device, so that a plan can fence
    */
   record DevicesCorrected(
-      ImmutableSortedSet<NodeName> absent, boolean plannable, Situation situation)
+      ImmutableSortedSet<NodeName> absent, boolean plannable, FencingContext situation)
       implements NodesEvent {}
 
   // Elections.
@@ -125,14 +125,14 @@ public sealed interface NodesEvent {
   /** A plan has sent the orders that it could send at its start. */
   record PlanStarted() implements NodesEvent {}
 
-  record FencerConnected(Situation situation) implements NodesEvent {}
+  record FencerConnected(FencingContext situation) implements NodesEvent {}
 
   record FencerLost() implements NodesEvent {}
 
   record FencingOverdue(NodeName target) implements NodesEvent {}
 
   /** The fencer has not begun a {@link NodesEffect.FenceEarly}. */
-  record EarlyFencingDeclined(Epoch epoch, NodeName target, Situation situation)
+  record EarlyFencingDeclined(Epoch epoch, NodeName target, FencingContext situation)
       implements NodesEvent {}
 
   /** The answer to a fencing request of this controller, which may no longer be the DC. */

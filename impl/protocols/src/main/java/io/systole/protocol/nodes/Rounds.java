@@ -43,7 +43,7 @@ final class Rounds {
     ImmutableSortedSet<NodeName> admitted =
         SortedCollections.only(join.members(), node -> join.round().isEmpty() || !state.bars(node));
     draft.set(
-        state.with(RestlessNodes.present(state.tracker(), admitted).members(epoch, admitted)));
+        state.with(FlappingNodes.present(state.tracker(), admitted).members(epoch, admitted)));
   }
 
   void completed(Draft<NodesState, NodesEffect> draft, NodesEvent.RoundCompleted round) {
@@ -70,7 +70,7 @@ final class Rounds {
             ImmutableSortedMap.of(),
             held);
     draft.set(draft.state().with(Optional.of(dcRound)));
-    RestlessNodes.holdBack(draft, round.confirmed(), round.holdLimit());
+    FlappingNodes.holdBack(draft, round.confirmed(), round.holdLimit());
     Set<NodeName> known =
         Sets.union(Sets.union(view.members(), round.recorded()), tracker.fencedNodes());
     draft.emit(

@@ -29,7 +29,7 @@ final class SilentMembers {
   /** One voter requests the fencing, and repeats it for as long as the election waits. */
   void lastCall(Draft<NodesState, NodesEffect> draft, NodesEvent.LastCallPassed call) {
     draft.emit(new NodesEffect.StartSilence());
-    Situation situation = call.situation();
+    FencingContext situation = call.situation();
     LastResort rule =
         new LastResort(call.members(), call.voters(), situation.mayFence(), situation.policy());
     if (!call.voters().contains(self)
@@ -45,7 +45,7 @@ final class SilentMembers {
     }
   }
 
-  private static Optional<String> inability(Situation situation) {
+  private static Optional<String> inability(FencingContext situation) {
     if (!situation.fencer()) {
       return Optional.of("this node's fencer does not answer");
     }

@@ -51,7 +51,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return switch (event) {
       case LedgerEvent.LedgerOpened opened -> opened(state, opened);
       case LedgerEvent.ClaimsInherited inherited -> inherited(state, inherited);
-      case LedgerEvent.SurroundingsRead(Surroundings around) ->
+      case LedgerEvent.SurroundingsRead(ClaimContext around) ->
           Step.to(state.with(state.holdings().amid(around)));
       case LedgerEvent.ResourceSeen seen -> seen(state, seen);
       case LedgerEvent.FencingOrdered(NodeName node, boolean again) ->
@@ -99,7 +99,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
       LedgerState state, LedgerEvent.ClaimsInherited inherited) {
     return Step.to(
         state
-            .with(Holdings.inherited(inherited))
+            .with(ClaimTracker.inherited(inherited))
             .with(new LedgerState.Refusals(ImmutableList.of(), inherited.refusals()))
             .with(state.writes().having(state.writes().last(), Claims.of(inherited.recorded()))));
   }
@@ -115,7 +115,8 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
             .filter(key -> sighting.exact() && (hasLeft || !state.foreign().contains(key)))
             .flatMap(state::underWay)
             .map(LedgerEntry::call)
-            .filter(call -> Guard.isDecisive(call) && call.resource().equals(sighting.resource()))
+            .filter(
+                call -> ClaimGuard.isDecisive(call) && call.resource().equals(sighting.resource()))
             .filter(call -> NodeName.same(call.node().value(), sighting.node().value()))
             .isPresent();
     Draft draft = new Draft(state);
@@ -130,7 +131,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
 
   /** Spec: LedgerNode!FencingConfirmed. */
   private static Step<LedgerState, LedgerEffect> confirmed(LedgerState state, NodeName node) {
-    Holdings next = state.holdings().fenced(node);
+    ClaimTracker next = state.holdings().fenced(node);
     boolean open =
         !next.claims().on(node).isEmpty()
             || next.claims().stream().anyMatch(claim -> becameLate(claim, state));
@@ -195,7 +196,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
       return admitted;
     }
     Occupancy occupancy = new Occupancy(limits, state.entries().values());
-    Guard guard = new Guard(state.holdings(), state.entries().values());
+    ClaimGuard guard = new ClaimGuard(state.holdings(), state.entries().values());
     PriorityQueue<WaitingOrders.Turn> heads = new PriorityQueue<>(state.waiting().heads());
     while (!heads.isEmpty()) {
       WaitingOrders.Turn turn = heads.remove();
@@ -330,7 +331,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
       }
     }
 
-    void hold(Holdings next, String resource) {
+    void hold(ClaimTracker next, String resource) {
       if (next.claims().ofId(resource).anyMatch(claim -> becameLate(claim, state))) {
         effects.add(new LedgerEffect.ReportOpenClaim());
       }

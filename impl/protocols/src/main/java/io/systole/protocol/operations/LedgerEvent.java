@@ -27,11 +27,11 @@ public sealed interface LedgerEvent {
    * @param refusals how many orders earlier DCs have refused
    */
   record ClaimsInherited(
-      ImmutableList<Claim> recorded, ImmutableList<Claim> found, Surroundings around, long refusals)
+      ImmutableList<Claim> recorded, ImmutableList<Claim> found, ClaimContext around, long refusals)
       implements LedgerEvent {}
 
   /** A plan begins, with the current facts by which claims are judged. */
-  record SurroundingsRead(Surroundings around) implements LedgerEvent {}
+  record SurroundingsRead(ClaimContext around) implements LedgerEvent {}
 
   /**
    * A history has changed.

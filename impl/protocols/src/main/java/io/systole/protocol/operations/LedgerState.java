@@ -31,7 +31,7 @@ public record LedgerState(
     TreePMap<TransitionKey, LedgerEntry> entries,
     ImmutableSortedSet<TransitionKey> foreign,
     WaitingOrders waiting,
-    Holdings holdings,
+    ClaimTracker holdings,
     Refusals refusals,
     Writes writes,
     Optional<ActionLimits> settledFor) {
@@ -42,7 +42,7 @@ public record LedgerState(
           TreePMap.empty(),
           ImmutableSortedSet.of(),
           WaitingOrders.NONE,
-          Holdings.NONE,
+          ClaimTracker.NONE,
           new Refusals(ImmutableList.of(), 0),
           new Writes(ImmutableList.of(), Claims.NONE, ImmutableList.of(), false, ImmutableSet.of()),
           Optional.empty());
@@ -141,7 +141,7 @@ public record LedgerState(
         open, entries, foreign, next, holdings, refusals, writes, Optional.empty());
   }
 
-  LedgerState with(Holdings next) {
+  LedgerState with(ClaimTracker next) {
     return new LedgerState(
         open, entries, foreign, waiting, next, refusals, writes, Optional.empty());
   }

@@ -6,7 +6,7 @@ import io.systole.cib.CibVersion;
 import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.status.Purpose;
+import io.systole.protocol.status.EditPurpose;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -36,7 +36,8 @@ public record ProposalQueue(
    * @param round the epoch in which the edits were requested
    * @param subject the node that the edits are about, the kind of gathered results, or empty
    */
-  public record Batch(Purpose purpose, Epoch round, String subject, ImmutableList<CibEdit> edits) {
+  public record Batch(
+      EditPurpose purpose, Epoch round, String subject, ImmutableList<CibEdit> edits) {
 
     Batch with(ImmutableList<CibEdit> others) {
       return new Batch(purpose, round, subject, others);
@@ -63,25 +64,25 @@ public record ProposalQueue(
   /** Whether routine edits of the DC, such as the duties of its plan, are not in the CIB yet. */
   public boolean holdsUpkeep() {
     return Stream.concat(underWay.stream(), waiting.stream())
-        .anyMatch(batch -> batch.purpose() == Purpose.UPKEEP);
+        .anyMatch(batch -> batch.purpose() == EditPurpose.UPKEEP);
   }
 
   /** Whether the history that this node needs to confirm the round still waits in the queue. */
   public boolean holdsHistoryOf(Epoch round) {
     return waiting.stream()
-        .anyMatch(batch -> batch.purpose() == Purpose.HISTORY && batch.round().equals(round));
+        .anyMatch(batch -> batch.purpose() == EditPurpose.HISTORY && batch.round().equals(round));
   }
 
   /** Whether the edit that lets a node leave is not in the CIB yet. */
   public boolean holdsShutdownOf(NodeName node) {
     return Stream.concat(underWay.stream(), waiting.stream())
-        .anyMatch(
-            batch -> batch.purpose() == Purpose.SHUTDOWN && batch.subject().equals(node.value()));
+        .anyMatch(batch ->
+            batch.purpose() == EditPurpose.SHUTDOWN && batch.subject().equals(node.value()));
   }
 
   /** Queues a batch. A ledger write overtakes gathered results, which it does not depend on. */
   ProposalQueue plus(Batch batch) {
-    if (batch.purpose() == Purpose.LEDGER
+    if (batch.purpose() == EditPurpose.LEDGER
         && waiting.stream().allMatch(ResultGathering::isGathered)) {
       return again(batch);
     }

@@ -6,8 +6,8 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.Machine;
 import io.systole.kernel.Step;
 import io.systole.protocol.proposals.ProposalQueue.Batch;
+import io.systole.protocol.status.EditPurpose;
 import io.systole.protocol.status.HistoryEdits;
-import io.systole.protocol.status.Purpose;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -35,7 +35,7 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
     switch (event) {
       case ProposalsEvent.EditsWanted(Batch batch) -> draft.set(queue.plus(batch));
       case ProposalsEvent.ResultsWanted results -> results(draft, results);
-      case ProposalsEvent.ResultsOutdated _ -> draft.set(only(queue, Purpose::isOfDc));
+      case ProposalsEvent.ResultsOutdated _ -> draft.set(only(queue, EditPurpose::isOfDc));
       case ProposalsEvent.IdChanged changed -> draft.set(renumbered(queue, changed));
       case ProposalsEvent.SteppedDown _ ->
           draft.set(
@@ -59,11 +59,11 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
       draft.emit(new ProposalsEffect.AskHistory());
     } else if (!ResultGathering.gathers(draft, results)) {
       draft.set(
-          draft.state().plus(new Batch(Purpose.RESULTS, results.round(), "", results.edits())));
+          draft.state().plus(new Batch(EditPurpose.RESULTS, results.round(), "", results.edits())));
     }
   }
 
-  private static ProposalQueue only(ProposalQueue queue, Predicate<Purpose> wanted) {
+  private static ProposalQueue only(ProposalQueue queue, Predicate<EditPurpose> wanted) {
     return queue.waiting(
         queue.waiting().stream()
             .filter(batch -> wanted.test(batch.purpose()))
@@ -108,7 +108,8 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
 
   /** Batches of results or of the DC's upkeep may share a proposal: nobody awaits just one. */
   private static boolean canJoin(Batch first, Batch next) {
-    boolean shares = first.purpose() == Purpose.RESULTS || first.purpose() == Purpose.UPKEEP;
+    boolean shares =
+        first.purpose() == EditPurpose.RESULTS || first.purpose() == EditPurpose.UPKEEP;
     return shares && next.purpose() == first.purpose() && next.round().equals(first.round());
   }
 
@@ -145,7 +146,7 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
       Draft<ProposalQueue, ProposalsEffect> draft,
       Batch batch,
       ProposalsEvent.EditsRefused refused) {
-    if (refused.again() || batch.purpose() != Purpose.CONFIGURATION) {
+    if (refused.again() || batch.purpose() != EditPurpose.CONFIGURATION) {
       again(draft, batch, refused.seen());
       draft.set(draft.state().resting(true));
       draft.emit(new ProposalsEffect.StartRetry());

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.Epoch;
 import io.systole.protocol.operations.Order;
-import io.systole.protocol.status.Purpose;
+import io.systole.protocol.status.EditPurpose;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -15,7 +15,8 @@ public sealed interface ProposalsEffect {
       implements ProposalsEffect {}
 
   /** Report that the CIB has edits of the current round. */
-  record ReportWritten(Purpose purpose, Epoch round, String subject) implements ProposalsEffect {}
+  record ReportWritten(EditPurpose purpose, Epoch round, String subject)
+      implements ProposalsEffect {}
 
   /** Ask the executor for its whole history, which replaces too many waiting results. */
   record AskHistory() implements ProposalsEffect {}

@@ -6,7 +6,7 @@ import com.google.common.collect.Iterables;
 import io.systole.kernel.Draft;
 import io.systole.protocol.operations.FurtherResults;
 import io.systole.protocol.proposals.ProposalQueue.Batch;
-import io.systole.protocol.status.Purpose;
+import io.systole.protocol.status.EditPurpose;
 import java.time.Duration;
 
 /**
@@ -53,7 +53,9 @@ public final class ResultGathering {
         draft.emit(new ProposalsEffect.StartGathering(further.kind(), patience(further)));
       }
       draft.set(
-          draft.state().plus(new Batch(Purpose.GATHERED, results.round(), kind, results.edits())));
+          draft
+              .state()
+              .plus(new Batch(EditPurpose.GATHERED, results.round(), kind, results.edits())));
     }
     return waits;
   }
@@ -82,13 +84,13 @@ public final class ResultGathering {
     for (Batch batch : draft.state().waiting()) {
       all.add(
           isGathered(batch)
-              ? new Batch(Purpose.RESULTS, batch.round(), batch.subject(), batch.edits())
+              ? new Batch(EditPurpose.RESULTS, batch.round(), batch.subject(), batch.edits())
               : batch);
     }
     draft.set(draft.state().waiting(all.build()));
   }
 
   static boolean isGathered(Batch batch) {
-    return batch.purpose() == Purpose.GATHERED;
+    return batch.purpose() == EditPurpose.GATHERED;
   }
 }

@@ -21,8 +21,8 @@ import io.systole.cib.resources.NodeKind;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.Task;
+import io.systole.protocol.operations.ClaimContext;
 import io.systole.protocol.operations.LedgerEvent;
-import io.systole.protocol.operations.Surroundings;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.List;
@@ -60,7 +60,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   /** The claims with which a new DC begins. */
   public LedgerEvent inheritance(Allowances known) {
     Element status = cib.status();
-    Surroundings around = surroundings(known, cibAtSeconds);
+    ClaimContext around = surroundings(known, cibAtSeconds);
     ImmutableList.Builder<Claim> found = ImmutableList.builder();
     for (Element state : status.children(NodeState.TAG)) {
       new SightingReader(cib, cibAtSeconds)
@@ -121,12 +121,12 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /** The facts at the beginning of a plan. The known allowances are reused while still valid. */
-  public Surroundings surroundings(Allowances known, long nowSeconds) {
+  public ClaimContext surroundings(Allowances known, long nowSeconds) {
     Stream<NodeName> present =
         Stream.concat(
             peers.working().stream(),
             NodeStates.remote(cib).keySet().stream().filter(this::isConnected));
-    return new Surroundings(
+    return new ClaimContext(
         known.renewed(cib, nowSeconds),
         spelled(present),
         spelled(unfenced(cib.options(nowSeconds))));
@@ -164,7 +164,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
    *
    * @param isNew whether the status has no claims. A restarted host knows no claims either
    */
-  private Stream<NodeName> unheard(Surroundings around, boolean isNew) {
+  private Stream<NodeName> unheard(ClaimContext around, boolean isNew) {
     return NodeDefinition.all(cib.configuration()).stream()
         .filter(node -> node.kind() != NodeKind.MEMBER && node.bundle().isEmpty())
         .map(NodeDefinition::name)

@@ -67,13 +67,13 @@ record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
     if (history.child(RemoteNodeWriter.HISTORY).isPresent()) {
       whole.shown().forEach(key -> edits.add(pendingRemoval(key)));
     }
-    Element own = NodePlaces.writtenTo(own(cib, self, history), places);
+    Element own = NodeActionLimits.writtenTo(own(cib, self, history), places);
     edits.addAll(HistoryEdits.replace(ids.of(cib, self), self, own));
     edits.addAll(new RemoteNodeWriter(cib, ids).reconciled(history, effects::add));
     effects.add(new StatusEffect.DropResults());
     effects.add(
         new StatusEffect.Propose(
-            whole.forRound() ? Purpose.HISTORY : Purpose.RESULTS, "", edits.build()));
+            whole.forRound() ? EditPurpose.HISTORY : EditPurpose.RESULTS, "", edits.build()));
     return effects;
   }
 

@@ -5,7 +5,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
 import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.cib.Obstacle;
+import io.systole.protocol.cib.TermObstacle;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -87,16 +87,17 @@ final class NodeStates {
   }
 
   /** Records in the DC's state why its round has begun no term, unless already recorded. */
-  static Optional<CibEdit> obstacle(Cib cib, String id, NodeName dc, Optional<Obstacle> obstacle) {
+  static Optional<CibEdit> obstacle(
+      Cib cib, String id, NodeName dc, Optional<TermObstacle> obstacle) {
     Element wanted =
         Element.of(
             NodeState.TAG,
             "id",
             id,
             NodeState.OBSTACLE,
-            obstacle.map(Obstacle::reason).orElse(""),
+            obstacle.map(TermObstacle::reason).orElse(""),
             NodeState.REMEDY,
-            obstacle.map(Obstacle::remedy).orElse(""));
+            obstacle.map(TermObstacle::remedy).orElse(""));
     Element state = cib.nodeState(dc).orElse(Element.of(NodeState.TAG));
     boolean known =
         Stream.of(NodeState.OBSTACLE, NodeState.REMEDY)

@@ -13,7 +13,7 @@ import io.systole.cib.resources.MigrationTargets;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.operations.Surroundings;
+import io.systole.protocol.operations.ClaimContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +73,7 @@ record PresumedClaims(Cib cib, long nowSeconds) {
    * ledger. If the virtual machine ran on a lost node, the stored ledger has dropped the guest's
    * claims.
    */
-  List<NodeName> unexpectedGuests(Surroundings around, List<Claim> found) {
+  List<NodeName> unexpectedGuests(ClaimContext around, List<Claim> found) {
     Set<String> unexpected = new TreeSet<>();
     found.forEach(claim -> unexpected.add(claim.resource()));
     ClaimSection.read(cib.status()).forEach(claim -> unexpected.remove(claim.resource()));

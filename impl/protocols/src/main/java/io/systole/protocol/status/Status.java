@@ -85,7 +85,7 @@ public record Status(
               new StatusEffect.UpdateAttribute(
                   self, NodeReader.SHUTDOWN, since.map(String::valueOf)));
       case StatusEvent.RoundCompleted round ->
-          RoundRecord.write(cib, round, ownOptions).forEach(draft::emit);
+          RoundWriter.write(cib, round, ownOptions).forEach(draft::emit);
       case StatusEvent.PeerChanged peer ->
           PeerWriter.write(state, peer.ids(), peer.change()).forEach(draft::emit);
       case StatusEvent.HistoryChanged history ->
@@ -95,21 +95,23 @@ public record Status(
       case StatusEvent.LedgerChanged(var entries, var claims, Epoch epoch) ->
           draft.emit(
               new StatusEffect.Propose(
-                  Purpose.LEDGER, "", LedgerSection.edits(entries, claims, self, epoch.number())));
+                  EditPurpose.LEDGER,
+                  "",
+                  LedgerSection.edits(entries, claims, self, epoch.number())));
       case StatusEvent.LedgerWanted wanted -> openLedger(draft, wanted.members());
       case StatusEvent.PlanStarted(TransitionGraph graph, long nowSeconds, var members) ->
           draft.set(
               state.withCapacity(
                   state
                       .capacity()
-                      .withLimits(NodePlaces.limits(state, graph, members))
+                      .withLimits(NodeActionLimits.limits(state, graph, members))
                       .withNowSeconds(nowSeconds)));
       case StatusEvent.EditPlanned planned ->
           edit(state, planned.ids(), planned.edit()).forEach(draft::emit);
       case StatusEvent.NodeLetGo(NodeName node, NodeIds ids) ->
           draft.emit(
               new StatusEffect.Propose(
-                  Purpose.SHUTDOWN,
+                  EditPurpose.SHUTDOWN,
                   node.value(),
                   ImmutableList.of(NodeStates.mayGo(ids.of(cib, node), node))));
       case StatusEvent.DevicesDue due -> FenceDeviceConfig.push(draft, self, due);
@@ -227,8 +229,8 @@ public record Status(
         state.withCapacity(
             state
                 .capacity()
-                .withReported(NodePlaces.reported(cib, members))
-                .withLimits(NodePlaces.NO_PLAN)));
+                .withReported(NodeActionLimits.reported(cib, members))
+                .withLimits(NodeActionLimits.NO_PLAN)));
     draft.emit(
         new StatusEffect.UpdateLedger(
             new LedgerEvent.LedgerOpened(

@@ -17,11 +17,11 @@ import java.util.Optional;
 public sealed interface StatusEffect {
 
   /** Propose edits. The subject is the node that the edits are about, or empty. */
-  record Propose(Purpose purpose, String subject, ImmutableList<CibEdit> edits)
+  record Propose(EditPurpose purpose, String subject, ImmutableList<CibEdit> edits)
       implements StatusEffect {}
 
   static StatusEffect upkeep(ImmutableList<CibEdit> edits) {
-    return new Propose(Purpose.UPKEEP, "", edits);
+    return new Propose(EditPurpose.UPKEEP, "", edits);
   }
 
   /** Propose results of this node's executor. With {@code further}, they may wait for more. */

@@ -10,7 +10,7 @@ import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
-import io.systole.protocol.cib.Obstacle;
+import io.systole.protocol.cib.TermObstacle;
 import io.systole.protocol.nodes.NodesEffect;
 import io.systole.protocol.nodes.Service;
 import io.systole.protocol.nodes.Standing;
@@ -116,7 +116,7 @@ public sealed interface StatusEvent {
       NodeIds ids,
       ImmutableSortedSet<NodeName> members,
       boolean quorate,
-      Optional<Obstacle> obstacle)
+      Optional<TermObstacle> obstacle)
       implements StatusEvent {}
 
   record PeerChanged(NodesEffect.Recording change, NodeIds ids) implements StatusEvent {}

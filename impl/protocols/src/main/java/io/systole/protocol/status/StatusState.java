@@ -92,7 +92,7 @@ public record StatusState(
       long nowSeconds)
       implements StatusStateCapacityBuilder.With {
 
-    static final Capacity NONE = new Capacity(ImmutableSortedMap.of(), NodePlaces.NO_PLAN, 0);
+    static final Capacity NONE = new Capacity(ImmutableSortedMap.of(), NodeActionLimits.NO_PLAN, 0);
   }
 
   /** Returns the cluster options, evaluated at the time when the CIB arrived. */

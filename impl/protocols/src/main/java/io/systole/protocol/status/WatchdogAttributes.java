@@ -85,7 +85,7 @@ final class WatchdogAttributes {
             .anyMatch(
                 value -> WatchdogWait.of(status.options()).forTimeout(duration(value)).isPresent());
     if (any != status.options().flag(ClusterOption.HAVE_WATCHDOG)) {
-      edits.add(new CibEdit.Modify("crm_config", RoundRecord.haveWatchdog(any), true));
+      edits.add(new CibEdit.Modify("crm_config", RoundWriter.haveWatchdog(any), true));
     }
     return edits.build();
   }

@@ -115,7 +115,7 @@ public final class Transition
     ImmutableList.Builder<TransitionEffect> effects = ImmutableList.builder();
     effects.addAll(first);
 
-    Firing firing = new Firing(run);
+    ReadyActions firing = new ReadyActions(run);
     for (GraphAction action : firing.fire()) {
       effects.add(new TransitionEffect.PerformAction(state.number(), action));
       if (!action.endsAtOnce()) {

@@ -42,7 +42,7 @@ class SnapshotMergeTest {
 
   @Test
   void valueOfTheNewBootOutweighsAnEarlierPurge() {
-    Publication delayed = new Publication(false, Optional.of(5000L));
+    CibWritePolicy delayed = new CibWritePolicy(false, Optional.of(5000L));
     AttributeTable met = meet(purged, rebooted.edited(new SetValue(SCORE, "5", delayed), N2));
     assertEquals(Optional.of("5"), met.text(SCORE));
     assertEquals(delayed, met.publication(SCORE));

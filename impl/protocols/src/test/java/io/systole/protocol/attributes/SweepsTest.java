@@ -78,7 +78,8 @@ final class SweepsTest {
   void anAttributeStaysPrivateAfterItsDeletion() {
     begin(0, 0);
     step(
-        new ChangeRequested(1, new SetValue(key(0), "1", new Publication(true, Optional.empty()))));
+        new ChangeRequested(
+            1, new SetValue(key(0), "1", new CibWritePolicy(true, Optional.empty()))));
     step(new ChangeRequested(2, new AttributeEdit.DeleteValue(key(0))));
     step(new ChangeRequested(3, new SetValue(key(0), "2")));
     assertTrue(state.table().publication(key(0)).isPrivate());

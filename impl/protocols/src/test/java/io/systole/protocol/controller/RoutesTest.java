@@ -27,7 +27,7 @@ import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
-import io.systole.protocol.cib.Obstacle;
+import io.systole.protocol.cib.TermObstacle;
 import io.systole.protocol.election.ElectionEffect;
 import io.systole.protocol.election.ElectionPhase;
 import io.systole.protocol.join.HeldCib;
@@ -249,7 +249,7 @@ class RoutesTest {
         with(
             state,
             "leadership.decided.decision",
-            TermDecision.none(new Obstacle("", "", Obstacle.Awaits.FENCING)));
+            TermDecision.none(new TermObstacle("", "", TermObstacle.Awaits.FENCING)));
     state = with(state, "join.round.stage", JoinStage.SYNCHRONISING);
     state = with(state, "election.seen", new Epoch(0, node(1)));
     state = with(state, "election.phase", ElectionPhase.VOTING);
@@ -283,7 +283,7 @@ class RoutesTest {
             LedgerEntry.Stage.OPEN,
             false,
             intent.details());
-    TermDecision none = TermDecision.none(new Obstacle("", "", Obstacle.Awaits.FENCING));
+    TermDecision none = TermDecision.none(new TermObstacle("", "", TermObstacle.Awaits.FENCING));
     state = with(state, "ledger.entries", TreePMap.singleton(absent.key(), absent));
     state = with(state, "leadership.decided.decision", none);
     state = with(state, "participation.daemons.connected", ImmutableSortedSet.of());

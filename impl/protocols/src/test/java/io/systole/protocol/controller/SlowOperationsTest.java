@@ -14,7 +14,7 @@ import io.systole.cib.edit.EditResult;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
-import io.systole.protocol.status.NodePlaces;
+import io.systole.protocol.status.NodeActionLimits;
 import io.systole.protocol.status.SeenResult;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -109,7 +109,7 @@ class SlowOperationsTest {
 
   @Test
   void aNodesOwnLimitComesBeforeThatOfTheCluster() {
-    cluster.places = NodePlaces.of(2, 64);
+    cluster.places = NodeActionLimits.of(2, 64);
     cluster.restartController(2, 2);
     set("node-action-limit", "5");
     plan(sixOf("start"));

@@ -25,7 +25,7 @@ import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.leadership.Votes;
 import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.ActionLimits;
-import io.systole.protocol.status.NodePlaces;
+import io.systole.protocol.status.NodeActionLimits;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -90,7 +90,7 @@ public final class TestCluster {
   public boolean fencingSucceeds = true;
   boolean fencerDeclines;
   boolean fencerAnswers = true;
-  ActionLimits.Places places = NodePlaces.UNREPORTED;
+  ActionLimits.Places places = NodeActionLimits.UNREPORTED;
   public Function<Element, Element> scheduler = cib -> TestGraphs.graph();
 
   /** One node's controller and its environment. */

@@ -92,7 +92,7 @@ final class ExecutorMachineTest {
       case Kill(long callId) -> "kill " + callId;
       case SetTimer(long callId, long delay) -> "timer " + callId + " " + delay;
       case CancelTimer(long callId) -> "no timer " + callId;
-      case Tell(Entry entry) ->
+      case Tell(RecordedResult entry) ->
           "tell "
               + entry.callId()
               + " "
@@ -390,7 +390,8 @@ final class ExecutorMachineTest {
     runner = Samples.runner(runner.state());
     assertEquals(
         are("tell 1 4:1", "run 2 b stop_0", "run 3 c monitor_10000"), step(new Restarted(900)));
-    assertEquals(Optional.of(Outcome.INTERRUPTED), history("a").failure().map(Entry::outcome));
+    assertEquals(
+        Optional.of(Outcome.INTERRUPTED), history("a").failure().map(RecordedResult::outcome));
   }
 
   @Test

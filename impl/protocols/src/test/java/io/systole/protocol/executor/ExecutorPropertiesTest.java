@@ -78,7 +78,7 @@ final class ExecutorPropertiesTest {
           case ExecutorEffect.CancelTimer(long callId) -> timers.remove(callId);
           case ExecutorEffect.Watch watch -> watched.add(watch.resource());
           case ExecutorEffect.Unwatch(String resource) -> watched.remove(resource);
-          case ExecutorEffect.TellTolerated(Entry entry, long failures) -> {
+          case ExecutorEffect.TellTolerated(RecordedResult entry, long failures) -> {
             assertTrue(failures <= 2, entry + " is tolerated too often");
             assertTrue(entry.outcome().rcCode() == 1 || !entry.order().operation().isMonitor());
             assertTrue(!entry.order().operation().isNotification());

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class LrmHistoryTest {
 
-  private static final Entry.Times TIMES = new Entry.Times(1_700_000_000_999L, 3, 25);
+  private static final RecordedResult.Times TIMES =
+      new RecordedResult.Times(1_700_000_000_999L, 3, 25);
 
   /** Three digests that stand in Pacemaker's own documents a thousand times. */
   @Test
@@ -47,7 +48,8 @@ final class LrmHistoryTest {
 
   @Test
   void aGoodResultLeavesOneEntry() {
-    Entry entry = new Entry(7, order(3, "a", OperationKey.once("start")), OK, TIMES);
+    RecordedResult entry =
+        new RecordedResult(7, order(3, "a", OperationKey.once("start")), OK, TIMES);
     assertEquals(
         "<lrm_resource id=\"a\" class=\"ocf\" provider=\"systole\" type=\"Dummy\">"
             + "<lrm_rsc_op id=\"a_last_0\" operation_key=\"a_start_0\" operation=\"start\""
@@ -63,20 +65,24 @@ final class LrmHistoryTest {
 
   @Test
   void aFailureIsAlsoRememberedAsSuch() {
-    Entry once = new Entry(7, order(3, "a", OperationKey.once("start")), FAILED, TIMES);
+    RecordedResult once =
+        new RecordedResult(7, order(3, "a", OperationKey.once("start")), FAILED, TIMES);
     assertEquals("[a_last_failure_0, a_last_0]", ids(LrmHistory.result(once, NODE)));
-    Entry monitor = new Entry(8, order(4, "a", new OperationKey("monitor", 5)), FAILED, TIMES);
+    RecordedResult monitor =
+        new RecordedResult(8, order(4, "a", new OperationKey("monitor", 5)), FAILED, TIMES);
     assertEquals("[a_last_failure_0]", ids(LrmHistory.result(monitor, NODE)));
-    Entry good = new Entry(8, order(4, "a", new OperationKey("monitor", 5)), OK, TIMES);
+    RecordedResult good =
+        new RecordedResult(8, order(4, "a", new OperationKey("monitor", 5)), OK, TIMES);
     assertEquals("[a_monitor_5]", ids(LrmHistory.result(good, NODE)));
   }
 
   @Test
   void whatNeverRanLeavesNothing() {
-    Entry entry =
-        new Entry(7, order(3, "a", OperationKey.once("start")), Outcome.SUPERSEDED, TIMES);
+    RecordedResult entry =
+        new RecordedResult(7, order(3, "a", OperationKey.once("start")), Outcome.SUPERSEDED, TIMES);
     assertEquals("[]", ids(LrmHistory.result(entry, NODE)));
-    Entry told = new Entry(7, order(3, "a", OperationKey.once("notify")), OK, TIMES);
+    RecordedResult told =
+        new RecordedResult(7, order(3, "a", OperationKey.once("notify")), OK, TIMES);
     assertEquals("[]", ids(LrmHistory.result(told, NODE)));
   }
 
@@ -140,6 +146,7 @@ final class LrmHistoryTest {
   })
   void aNodeHoldsNothingThatCannotRunThere(String task, int rc, int status, boolean stopped) {
     OperationOrder order = order(3, "a", OperationKey.once(task));
-    assertEquals(stopped, new Entry(7, order, new Outcome(rc, status, ""), TIMES).showsStopped());
+    assertEquals(
+        stopped, new RecordedResult(7, order, new Outcome(rc, status, ""), TIMES).showsStopped());
   }
 }

@@ -30,7 +30,7 @@ class ManagedResourceTest {
     "migrate_to, 0, false"
   })
   void aConnectionIsHeldByItsLastGoodOrder(String operation, int rc, boolean held) {
-    Entry last = entry(2, operation, rc);
+    RecordedResult last = entry(2, operation, rc);
 
     assertEquals(
         held ? Optional.of(last.order()) : Optional.empty(),
@@ -189,7 +189,7 @@ class ManagedResourceTest {
   @CsvSource({"1, false", "0, true"})
   void aMonitorThatStillFailsReportsAgainAfterACleanup(int lastRc, boolean remembered) {
     Call monitor = call(2, MONITOR);
-    Entry failure = entry(monitor, 1);
+    RecordedResult failure = entry(monitor, 1);
     History clean = History.EMPTY.with(entry(1, "start", 0));
     ManagedResource resource =
         NEW.with(clean.with(failure))
@@ -239,12 +239,15 @@ class ManagedResourceTest {
             ImmutableSortedMap.of("address", address)));
   }
 
-  private static Entry entry(long id, String operation, int rc) {
+  private static RecordedResult entry(long id, String operation, int rc) {
     return entry(call(id, operation), rc);
   }
 
-  private static Entry entry(Call call, int rc) {
-    return new Entry(
-        call.id(), call.order(), new Outcome(rc, Outcome.DONE, ""), new Entry.Times(0, 0, 0));
+  private static RecordedResult entry(Call call, int rc) {
+    return new RecordedResult(
+        call.id(),
+        call.order(),
+        new Outcome(rc, Outcome.DONE, ""),
+        new RecordedResult.Times(0, 0, 0));
   }
 }

@@ -51,7 +51,8 @@ class MissedFencingTest {
   @CsvSource({"b, 1, 1", "a, 9, 0", "'', 9, 0"})
   void theBootDecidesWhateverTheEpochIs(String boot, long epoch, int found) {
     FencingRecord plain = fencing(SELF, FencingAction.OFF, FencingStatus.SUCCEEDED, epoch);
-    FencingRecord named = FencingRecords.decode(FencingRecords.encode(plain).with("boot", boot));
+    FencingRecord named =
+        FencingRecordXml.decode(FencingRecordXml.encode(plain).with("boot", boot));
     assertEquals(found, found(FENCER, named).size());
     assertEquals(named, plain.merge(named), "an older version drops the boot");
   }

@@ -50,7 +50,7 @@ final class Rounds {
   static LeadershipState knowing(Votes votes, String reporters) {
     VoteReport report = new VoteReport(votes, false, false);
     return LeadershipState.NONE.with(
-        VoteLedger.of(Optional.of(votes))
+        VoteState.of(Optional.of(votes))
             .withReports(ImmutableSortedMap.copyOf(Maps.toMap(nodes(reporters), _ -> report))));
   }
 }

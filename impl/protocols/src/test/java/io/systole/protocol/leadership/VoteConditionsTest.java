@@ -41,9 +41,9 @@ class VoteConditionsTest {
 
   @Test
   void aVoteIsReturnedOnlyByANodeThatStaysAndHasReadItsVotes() {
-    VoteLedger ledger =
-        VoteLedger.of(Optional.of(LENT))
-            .withTerm(Optional.of(new VoteLedger.Term(TERM, nodes("12"), true)));
+    VoteState ledger =
+        VoteState.of(Optional.of(LENT))
+            .withTerm(Optional.of(new VoteState.Term(TERM, nodes("12"), true)));
 
     assertTrue(returnsVote(ledger));
     assertFalse(returnsVote(ledger.withLeaving(true)));
@@ -53,7 +53,7 @@ class VoteConditionsTest {
   @Test
   void aMoveIsNotReportedAfterTheWriteOfOlderVotes() {
     Draft<LeadershipState, LeadershipEffect> draft =
-        draft(VoteLedger.of(Optional.of(Votes.NONE)).withMoves(Optional.of(LENT)));
+        draft(VoteState.of(Optional.of(Votes.NONE)).withMoves(Optional.of(LENT)));
 
     VoteHandover.stored(draft, Votes.NONE);
 
@@ -61,13 +61,13 @@ class VoteConditionsTest {
     assertEquals(Optional.of(LENT), draft.state().ledger().moves());
   }
 
-  private static boolean returnsVote(VoteLedger ledger) {
+  private static boolean returnsVote(VoteState ledger) {
     Draft<LeadershipState, LeadershipEffect> draft = draft(ledger);
     new VoteHandover(SELF, listed("12")).settle(draft, Optional.of(TERM));
     return draft.state().ledger().moves().isPresent();
   }
 
-  private static Draft<LeadershipState, LeadershipEffect> draft(VoteLedger ledger) {
+  private static Draft<LeadershipState, LeadershipEffect> draft(VoteState ledger) {
     return new Draft<>(LeadershipState.NONE.with(ledger));
   }
 }

@@ -44,8 +44,8 @@ class NodeFactsTest {
 
     assertEquals(
         off,
-        RestlessNodes.mustStayOff(
-            tracker, node(2), new Situation(Optional.of(view), EPOCH, true, policy)));
+        FlappingNodes.mustStayOff(
+            tracker, node(2), new FencingContext(Optional.of(view), EPOCH, true, policy)));
   }
 
   @ParameterizedTest
@@ -82,8 +82,8 @@ class NodeFactsTest {
   void correctedDevicesBeginWithShortPauses() {
     ImmutableSortedSet<NodeName> alone = ImmutableSortedSet.of(node(1));
     View view = new View(new ViewId(1, node(1)), alone, alone, 1, true);
-    Situation situation =
-        new Situation(Optional.of(view), EPOCH, true, FencingPolicy.of(OptionValues.NONE));
+    FencingContext situation =
+        new FencingContext(Optional.of(view), EPOCH, true, FencingPolicy.of(OptionValues.NONE));
     NodesEvent corrected =
         new NodesEvent.DevicesCorrected(ImmutableSortedSet.of(node(4)), true, situation);
 

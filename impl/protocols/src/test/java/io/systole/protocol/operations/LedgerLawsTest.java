@@ -133,7 +133,7 @@ class LedgerLawsTest {
       Set<WaitingOrders.Turn> turns = new TreeSet<>();
       before.waiting().queues().values().forEach(turns::addAll);
       Occupancy occupancy = new Occupancy(limits, before.entries().values());
-      Guard guard = new Guard(before.holdings(), before.entries().values());
+      ClaimGuard guard = new ClaimGuard(before.holdings(), before.entries().values());
       Set<TransitionKey> expected = new TreeSet<>(before.entries().keySet());
       for (WaitingOrders.Turn turn : turns) {
         LedgerEntry order = turn.request().intent();

@@ -11,8 +11,8 @@ import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.proposals.ProposalQueue.Batch;
+import io.systole.protocol.status.EditPurpose;
 import io.systole.protocol.status.HistoryEdits;
-import io.systole.protocol.status.Purpose;
 import io.systole.xml.Element;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,21 +33,21 @@ class ProposalsTest {
 
     assertTrue(none.reaching(cib.version()).isSettledIn(cib));
     assertFalse(none.reaching(new CibVersion(0, 0, 1)).isSettledIn(cib));
-    assertTrue(none.propose(batch(Purpose.LEDGER), ImmutableList.of()).isSettledIn(cib));
-    assertFalse(none.propose(batch(Purpose.UPKEEP), ImmutableList.of()).isSettledIn(cib));
+    assertTrue(none.propose(batch(EditPurpose.LEDGER), ImmutableList.of()).isSettledIn(cib));
+    assertFalse(none.propose(batch(EditPurpose.UPKEEP), ImmutableList.of()).isSettledIn(cib));
   }
 
   @Test
   void onlyThisNodesOwnEditsFollowItsId() {
     ProposalQueue queue =
         ProposalQueue.NONE
-            .plus(batch(Purpose.RESULTS, HistoryEdits.dropAll("1"), add("1", DB), add("r", DB)))
-            .plus(batch(Purpose.UPKEEP, HistoryEdits.dropAll("1")));
+            .plus(batch(EditPurpose.RESULTS, HistoryEdits.dropAll("1"), add("1", DB), add("r", DB)))
+            .plus(batch(EditPurpose.UPKEEP, HistoryEdits.dropAll("1")));
 
     assertEquals(
         List.of(
-            batch(Purpose.RESULTS, HistoryEdits.dropAll("2"), add("2", DB), add("r", DB)),
-            batch(Purpose.UPKEEP, HistoryEdits.dropAll("1"))),
+            batch(EditPurpose.RESULTS, HistoryEdits.dropAll("2"), add("2", DB), add("r", DB)),
+            batch(EditPurpose.UPKEEP, HistoryEdits.dropAll("1"))),
         proposals.step(queue, new ProposalsEvent.IdChanged("1", "2")).state().waiting());
   }
 
@@ -68,7 +68,7 @@ class ProposalsTest {
     return HistoryEdits.add(id, SELF, resource);
   }
 
-  private static Batch batch(Purpose purpose, CibEdit... edits) {
+  private static Batch batch(EditPurpose purpose, CibEdit... edits) {
     return new Batch(purpose, EPOCH, "", ImmutableList.copyOf(edits));
   }
 }

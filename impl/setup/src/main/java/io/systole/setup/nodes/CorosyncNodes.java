@@ -13,7 +13,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.EngineQuorum;
-import io.systole.protocol.watchdog.Voting;
+import io.systole.protocol.watchdog.QuorumConfiguration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -111,7 +111,7 @@ record CorosyncNodes(CorosyncText text) {
     return Math.toIntExact(voting().quorum());
   }
 
-  Voting voting() throws AdminException {
+  QuorumConfiguration voting() throws AdminException {
     try {
       return EngineQuorum.of(text.conf()).voting();
     } catch (CorosyncConf.MalformedException e) {

@@ -7,7 +7,7 @@ import com.google.common.collect.Streams;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.cib.UtilizationAttributes;
-import io.systole.protocol.attributes.Publication;
+import io.systole.protocol.attributes.CibWritePolicy;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.OutputFormat;
@@ -129,8 +129,8 @@ public final class AttrdUpdaterTool implements PacemakerCommand {
     }
   }
 
-  private static Publication publication(CommandLine line) throws AdminException {
-    return new Publication(
+  private static CibWritePolicy publication(CommandLine line) throws AdminException {
+    return new CibWritePolicy(
         line.hasOption("private"), PacemakerOptions.time(line, "delay").map(Duration::toMillis));
   }
 

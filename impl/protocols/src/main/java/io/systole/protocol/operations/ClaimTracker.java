@@ -15,23 +15,23 @@ import java.util.stream.Stream;
 
 /**
  * The claims of a ledger, and the rules by which claims begin and end. An open activation counts as
- * a claim too ({@link Guard}), and becomes a real claim when the operation ends.
+ * a claim too ({@link ClaimGuard}), and becomes a real claim when the operation ends.
  *
  * <p>Spec: ClaimRules.
  */
-public record Holdings(Claims claims, Surroundings around) {
+public record ClaimTracker(Claims claims, ClaimContext around) {
 
-  public static final Holdings NONE = new Holdings(Claims.NONE, Surroundings.NONE);
+  public static final ClaimTracker NONE = new ClaimTracker(Claims.NONE, ClaimContext.NONE);
 
   /** A new DC's claims. An earlier DC's fencing may still be under way, or may have failed. */
-  static Holdings inherited(LedgerEvent.ClaimsInherited inherited) {
+  static ClaimTracker inherited(LedgerEvent.ClaimsInherited inherited) {
     Claims claims = Claims.of(inherited.recorded());
     for (Claim claim : inherited.recorded()) {
       if (claim.arrival() == Arrival.FENCED_AGAIN) {
         claims = claims.plus(claim.delivered(claim.sender(), Arrival.LATE));
       }
     }
-    Holdings all = new Holdings(claims, inherited.around());
+    ClaimTracker all = new ClaimTracker(claims, inherited.around());
     // Guest nodes come last: their claims need the claim of their virtual machine.
     for (boolean inGuests : List.of(false, true)) {
       for (Claim claim : inherited.found()) {
@@ -47,8 +47,8 @@ public record Holdings(Claims claims, Surroundings around) {
    * Applies new surroundings. A node that was removed from the configuration counts as confirmed
    * off. A connected remote node has reported its claims, so its wildcard claim ends.
    */
-  Holdings amid(Surroundings next) {
-    Holdings all = new Holdings(claims, next);
+  ClaimTracker amid(ClaimContext next) {
+    ClaimTracker all = new ClaimTracker(claims, next);
     for (NodeName node : claims.byNode().keySet()) {
       if (next.present().contains(node)) {
         all = claims.get(Claim.ANY, node).map(all::ended).orElse(all);
@@ -68,13 +68,13 @@ public record Holdings(Claims claims, Surroundings around) {
   }
 
   /** The claims after a sent order's end. Any ending leaves a claim, as histories get erased. */
-  Holdings after(LedgerEntry intent, Ending ending) {
+  ClaimTracker after(LedgerEntry intent, Ending ending) {
     LedgerEntry.Call call = intent.call();
     if (!call.isClaimed()) {
       return this;
     }
     String digest = intent.details().digest();
-    Holdings next = call.activates() ? raised(madeBy(intent)) : this;
+    ClaimTracker next = call.activates() ? raised(madeBy(intent)) : this;
     Optional<Claim> made = next.claims.get(call.resource(), intent.target());
     if (made.isPresent() && call.is(Task.MIGRATE_TO)) {
       // The host of a remote node also reports a failure when it has only lost the connection.
@@ -91,7 +91,7 @@ public record Holdings(Claims claims, Surroundings around) {
   }
 
   /** The claims after a history change that is no exact result of an open entry. No claim ends. */
-  Holdings seen(ObservedRole sighting) {
+  ClaimTracker seen(ObservedRole sighting) {
     return sighting
         .role()
         .map(
@@ -100,12 +100,13 @@ public record Holdings(Claims claims, Surroundings around) {
   }
 
   /**
-   * The claims after an exact result of an open entry. {@link Guard} has admitted the entry only
-   * after all activations for its node, and the executor has run it after all earlier calls there.
+   * The claims after an exact result of an open entry. {@link ClaimGuard} has admitted the entry
+   * only after all activations for its node, and the executor has run it after all earlier calls
+   * there.
    */
-  Holdings answered(ObservedRole sighting) {
+  ClaimTracker answered(ObservedRole sighting) {
     String resource = sighting.resource();
-    Holdings next =
+    ClaimTracker next =
         withoutRenamed(sighting).silenced(sighting.node(), claims.ofId(resource)).seen(sighting);
     return next.claims
         .get(resource, sighting.node())
@@ -118,7 +119,7 @@ public record Holdings(Claims claims, Surroundings around) {
   }
 
   /** Drops the numbered claims of a clone that was unique and is anonymous now. */
-  private Holdings withoutRenamed(ObservedRole sighting) {
+  private ClaimTracker withoutRenamed(ObservedRole sighting) {
     if (!around.allowed().of(sighting.resource()).anonymous()) {
       return this;
     }
@@ -126,7 +127,7 @@ public record Holdings(Claims claims, Surroundings around) {
     for (Claim claim : claims.numbered(sighting.resource(), sighting.node())) {
       rest = claim.sender().isEmpty() ? rest.minus(claim) : rest;
     }
-    return new Holdings(rest, around);
+    return new ClaimTracker(rest, around);
   }
 
   /**
@@ -134,8 +135,8 @@ public record Holdings(Claims claims, Surroundings around) {
    *
    * @param again whether the node is recorded as fenced, so that no older fencing is under way
    */
-  Holdings fencingOrdered(NodeName node, boolean again) {
-    Holdings next = new Holdings(claims, around.without(Claim.spelling(node)));
+  ClaimTracker fencingOrdered(NodeName node, boolean again) {
+    ClaimTracker next = new ClaimTracker(claims, around.without(Claim.spelling(node)));
     for (Claim claim : claims.on(node)) {
       if (again && claim.arrival() == Arrival.LATE && claim.sender().isEmpty()) {
         next = next.with(claim.delivered(Optional.empty(), Arrival.FENCED_AGAIN));
@@ -145,8 +146,8 @@ public record Holdings(Claims claims, Surroundings around) {
   }
 
   /** Ends a fenced node's claims, except for migrations that may have arrived after its boot. */
-  Holdings fenced(NodeName node) {
-    Holdings next = new Holdings(claims, around.fenced(Claim.spelling(node)));
+  ClaimTracker fenced(NodeName node) {
+    ClaimTracker next = new ClaimTracker(claims, around.fenced(Claim.spelling(node)));
     for (Claim claim : claims.on(node)) {
       if (claim.arrival() != Arrival.LATE && claim.sender().isEmpty()) {
         next = next.ended(claim);
@@ -160,7 +161,7 @@ public record Holdings(Claims claims, Surroundings around) {
   }
 
   /** Adds or raises a claim. A guest runs nothing unless its VM may run, and never that VM. */
-  private Holdings raised(Claim claim) {
+  private ClaimTracker raised(Claim claim) {
     String machine = around.allowed().machines().get(claim.node());
     if (machine != null
         && (machine.equals(claim.resource()) || claims.ofId(machine).findAny().isEmpty())) {
@@ -173,8 +174,8 @@ public record Holdings(Claims claims, Surroundings around) {
             .orElse(claim));
   }
 
-  private Holdings ended(Claim claim) {
-    Holdings next = new Holdings(claims.minus(claim), around);
+  private ClaimTracker ended(Claim claim) {
+    ClaimTracker next = new ClaimTracker(claims.minus(claim), around);
     if (!around.allowed().machines().containsValue(claim.resource())
         || next.claims.ofId(claim.resource()).findAny().isPresent()) {
       return next;
@@ -185,15 +186,15 @@ public record Holdings(Claims claims, Surroundings around) {
     return next;
   }
 
-  private Holdings emptied(NodeName node) {
+  private ClaimTracker emptied(NodeName node) {
     Claims rest = new Claims(claims.byNode().minus(node));
-    return new Holdings(rest, around).silenced(node, rest.stream());
+    return new ClaimTracker(rest, around).silenced(node, rest.stream());
   }
 
   /** Marks as ended the migrations from {@code source} that have made any of these claims. */
-  private Holdings silenced(NodeName source, Stream<Claim> among) {
+  private ClaimTracker silenced(NodeName source, Stream<Claim> among) {
     Optional<NodeName> sender = Optional.of(Claim.spelling(source));
-    Holdings next = this;
+    ClaimTracker next = this;
     for (Claim claim : among.filter(one -> one.sender().equals(sender)).toList()) {
       next = next.with(arrived(claim.delivered(Optional.empty(), claim.arrival())));
     }
@@ -206,7 +207,7 @@ public record Holdings(Claims claims, Surroundings around) {
         : claim.delivered(claim.sender(), Arrival.LATE);
   }
 
-  private Holdings with(Claim claim) {
-    return new Holdings(claims.plus(claim), around);
+  private ClaimTracker with(Claim claim) {
+    return new ClaimTracker(claims.plus(claim), around);
   }
 }

@@ -21,14 +21,14 @@ import java.util.function.Predicate;
  * @param leaving whether this node leaves as soon as its moves are stored and delivered
  */
 @RecordBuilder
-public record VoteLedger(
+public record VoteState(
     Votes known,
     Optional<Votes> moves,
     Storage storage,
     ImmutableSortedMap<NodeName, VoteReport> reports,
     Optional<Term> term,
     boolean leaving)
-    implements VoteLedgerBuilder.With {
+    implements VoteStateBuilder.With {
 
   /**
    * The state of the votes on stable storage.
@@ -47,8 +47,8 @@ public record VoteLedger(
   public record Term(Epoch epoch, ImmutableSortedSet<NodeName> keepers, boolean counted) {}
 
   /** The ledger of a controller that has just started. */
-  static VoteLedger of(Optional<Votes> stored) {
-    return new VoteLedger(
+  static VoteState of(Optional<Votes> stored) {
+    return new VoteState(
         stored.orElse(Votes.NONE),
         Optional.empty(),
         new Storage(stored, false),
@@ -75,11 +75,11 @@ public record VoteLedger(
     return ImmutableSortedSet.copyOf(Maps.filterValues(reports, condition::test).keySet());
   }
 
-  VoteLedger knowing(Votes votes) {
+  VoteState knowing(Votes votes) {
     return withKnown(known.merged(votes));
   }
 
-  VoteLedger withStorage(Optional<Votes> kept, boolean busy) {
+  VoteState withStorage(Optional<Votes> kept, boolean busy) {
     return withStorage(new Storage(kept, busy));
   }
 }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * Finds the actions that can begin now. Some actions end at once and may let more actions begin, so
  * the search repeats until nothing changes.
  */
-final class Firing {
+final class ReadyActions {
 
   private final TransitionGraph graph;
   private final TreeMap<NodeName, Integer> migrating = new TreeMap<>();
@@ -18,7 +18,7 @@ final class Firing {
   private final boolean ending;
   private ActionStatuses status;
 
-  Firing(TransitionRun run) {
+  ReadyActions(TransitionRun run) {
     this.graph = run.graph();
     this.ending = run.end().isPresent();
     this.status = run.status();

@@ -10,16 +10,17 @@ import java.util.Optional;
  * @param isPrivate whether the attribute is never written to the CIB
  * @param delayMillis how long changes are collected first (dampening); empty if no client set it
  */
-public record Publication(boolean isPrivate, Optional<Long> delayMillis)
-    implements Comparable<Publication> {
+public record CibWritePolicy(boolean isPrivate, Optional<Long> delayMillis)
+    implements Comparable<CibWritePolicy> {
 
   /** No setting: a new attribute is written at once, an existing one keeps its settings. */
-  public static final Publication UNSAID = new Publication(false, Optional.empty());
+  public static final CibWritePolicy UNSAID = new CibWritePolicy(false, Optional.empty());
 
-  private static final Comparator<Publication> ORDER =
-      Comparator.comparing(Publication::isPrivate).thenComparing(p -> p.delayMillis().orElse(-1L));
+  private static final Comparator<CibWritePolicy> ORDER =
+      Comparator.comparing(CibWritePolicy::isPrivate)
+          .thenComparing(p -> p.delayMillis().orElse(-1L));
 
-  public Publication {
+  public CibWritePolicy {
     if (delayMillis.orElse(0L) < 0) {
       throw new IllegalArgumentException("the delay of an attribute is not negative");
     }
@@ -30,8 +31,8 @@ public record Publication(boolean isPrivate, Optional<Long> delayMillis)
    *
    * @throws IllegalArgumentException if the delay is not a number
    */
-  public static Publication of(Element message) {
-    return new Publication(
+  public static CibWritePolicy of(Element message) {
+    return new CibWritePolicy(
         message.attribute("private", "").equals("true"),
         message.attribute("delay").map(Long::valueOf));
   }
@@ -45,12 +46,12 @@ public record Publication(boolean isPrivate, Optional<Long> delayMillis)
   }
 
   /** Combines these requested settings with the attribute's previous settings. */
-  Publication after(Publication old) {
-    return new Publication(isPrivate || old.isPrivate, delayMillis.or(old::delayMillis));
+  CibWritePolicy after(CibWritePolicy old) {
+    return new CibWritePolicy(isPrivate || old.isPrivate, delayMillis.or(old::delayMillis));
   }
 
   @Override
-  public int compareTo(Publication other) {
+  public int compareTo(CibWritePolicy other) {
     return ORDER.compare(this, other);
   }
 }

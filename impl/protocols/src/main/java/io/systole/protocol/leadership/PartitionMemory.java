@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A controller's memory of its partition, from which {@link PartFacts} are read.
+ * A controller's memory of its partition, from which {@link PartitionFacts} are read.
  *
  * <p>Spec: the variable {@code node} of {@code Survivors}.
  *
@@ -16,17 +16,17 @@ import java.util.Set;
  * @param confirmedOff nodes that an administrator has confirmed off since a node last arrived
  * @param last the survivors of the term of this node's replica
  */
-public record PartMemory(
+public record PartitionMemory(
     ImmutableSortedSet<NodeName> companions,
     ImmutableSortedSet<NodeName> confirmedOff,
     Optional<Survivors> last) {
 
-  public static final PartMemory NONE =
-      new PartMemory(ImmutableSortedSet.of(), ImmutableSortedSet.of(), Optional.empty());
+  public static final PartitionMemory NONE =
+      new PartitionMemory(ImmutableSortedSet.of(), ImmutableSortedSet.of(), Optional.empty());
 
   /** The memory after a majority has stored a term with these members. */
-  public PartMemory inStepWith(ImmutableSortedSet<NodeName> members) {
-    return new PartMemory(members, confirmedOff, last);
+  public PartitionMemory inStepWith(ImmutableSortedSet<NodeName> members) {
+    return new PartitionMemory(members, confirmedOff, last);
   }
 
   /**
@@ -34,18 +34,18 @@ public record PartMemory(
    *
    * @param arrival whether a node has arrived. It may have met a node that was confirmed off
    */
-  public PartMemory seeing(Set<NodeName> reachable, boolean arrival) {
-    return new PartMemory(
+  public PartitionMemory seeing(Set<NodeName> reachable, boolean arrival) {
+    return new PartitionMemory(
         SortedCollections.only(companions, reachable::contains),
         arrival ? ImmutableSortedSet.of() : confirmedOff,
         last);
   }
 
-  public PartMemory confirming(NodeName node) {
-    return new PartMemory(companions, SortedCollections.with(confirmedOff, node), last);
+  public PartitionMemory confirming(NodeName node) {
+    return new PartitionMemory(companions, SortedCollections.with(confirmedOff, node), last);
   }
 
-  PartMemory holding(Optional<Survivors> survivors) {
-    return new PartMemory(companions, confirmedOff, survivors);
+  PartitionMemory holding(Optional<Survivors> survivors) {
+    return new PartitionMemory(companions, confirmedOff, survivors);
   }
 }

@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests the sequence in which devices are used, and the result when none is left. */
-class DeviceOrdersTest {
+class DeviceSequencerTest {
 
   private static final Offer IPMI =
       OneFencer.offer(FenceDevice.simple("ipmi", LOST), FencingAction.OFF);
@@ -52,7 +52,7 @@ class DeviceOrdersTest {
     assertEquals(ImmutableList.of(order), OneFencer.said(ordered));
     assertEquals(
         ImmutableList.of(order),
-        OneFencer.said(DeviceOrders.resume(fencer.state(), underWay()).step()));
+        OneFencer.said(DeviceSequencer.resume(fencer.state(), underWay()).step()));
   }
 
   @Test
@@ -61,9 +61,9 @@ class DeviceOrdersTest {
     Executing order = underWay();
     FencingState elsewhere =
         fencer.state().with(fencer.state().round(id).orElseThrow().in(new Announced()));
-    assertEquals(PartialStep.to(elsewhere), DeviceOrders.resume(elsewhere, order));
+    assertEquals(PartialStep.to(elsewhere), DeviceSequencer.resume(elsewhere, order));
     FencingState ended = fencer.state().withoutRound(id);
-    assertEquals(PartialStep.to(ended), DeviceOrders.resume(ended, order));
+    assertEquals(PartialStep.to(ended), DeviceSequencer.resume(ended, order));
   }
 
   @Test

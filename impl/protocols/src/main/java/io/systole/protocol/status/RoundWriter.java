@@ -24,11 +24,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Records a complete round in the CIB: its DC, the states of the nodes, and new nodes. */
-final class RoundRecord {
+final class RoundWriter {
 
   private static final String BOOTSTRAP = "cib-bootstrap-options";
 
-  private RoundRecord() {}
+  private RoundWriter() {}
 
   /** Returns the option {@code have-watchdog}, which Pacemaker's tools expect in every cluster. */
   static Element haveWatchdog(boolean any) {
@@ -71,7 +71,7 @@ final class RoundRecord {
     effects.add(new StatusEffect.Configure(configuration(cib, round, ownOptions)));
     ImmutableList<CibEdit> states =
         states(cib, round, node -> effects.add(new StatusEffect.PurgeAttributes(node)));
-    effects.add(new StatusEffect.Propose(Purpose.STATES, "", states));
+    effects.add(new StatusEffect.Propose(EditPurpose.STATES, "", states));
     return effects;
   }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests the form in which clients receive operations. */
-class FencingRecordsTest {
+class FencingRecordXmlTest {
 
   private static final NodeName N2 = new NodeName("n2");
   private static final FencingRecord PENDING =
@@ -68,6 +68,6 @@ class FencingRecordsTest {
   }
 
   private static void assertTold(String expected, FencingRecord record) throws XmlException {
-    assertEquals(Xml.parse(expected), FencingRecords.told(record));
+    assertEquals(Xml.parse(expected), FencingRecordXml.told(record));
   }
 }

@@ -7,15 +7,15 @@ import io.systole.protocol.leadership.Part.Fact;
 import java.util.Set;
 
 /** Reads the facts of a {@link Part}. Spec: {@code Survivors!Facts}. */
-final class PartFacts {
+final class PartitionFacts {
 
   private final NodeList nodes;
   private final VoteRules rules;
   private final Votes votes;
-  private final PartMemory memory;
+  private final PartitionMemory memory;
   private final RoundFacts roundFacts;
 
-  PartFacts(NodeList nodes, LeadershipState state, RoundFacts roundFacts) {
+  PartitionFacts(NodeList nodes, LeadershipState state, RoundFacts roundFacts) {
     this.nodes = nodes;
     this.rules = nodes.rules();
     this.votes = state.ledger().intended();

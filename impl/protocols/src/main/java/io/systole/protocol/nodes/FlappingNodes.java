@@ -12,9 +12,9 @@ import java.util.Set;
  * would recur as soon as they run a resource. A held node joins and votes, but is in standby until
  * an administrator releases it. The scheduler still uses the node as the last choice.
  */
-final class RestlessNodes {
+final class FlappingNodes {
 
-  private RestlessNodes() {}
+  private FlappingNodes() {}
 
   /** Every controller keeps the count, since any controller may be the DC when the node returns. */
   static void counted(Draft<NodesState, NodesEffect> draft, NodesEvent.FencingsCounted counted) {
@@ -45,7 +45,7 @@ final class RestlessNodes {
    * Whether a node has returned from far too many fencings without a stable controller. The node
    * can't be put in standby, and each return interrupts the recovery on the other nodes.
    */
-  static boolean mustStayOff(NodeTracker tracker, NodeName node, Situation situation) {
+  static boolean mustStayOff(NodeTracker tracker, NodeName node, FencingContext situation) {
     long limit = situation.policy().holdLimit();
     return limit > 0
         && tracker.recent().getOrDefault(node, 0) > 2 * limit

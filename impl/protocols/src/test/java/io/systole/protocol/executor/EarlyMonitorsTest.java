@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class HintsTest {
+final class EarlyMonitorsTest {
   private static final Hinted HINT = new Hinted("a", "process 7 (db) has ended");
   private static final String RUN = "run 1 a monitor_30000";
 

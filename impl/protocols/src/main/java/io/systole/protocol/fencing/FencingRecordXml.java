@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Converts operation records to XML: losslessly for other fencers, and in the form for clients. */
-public final class FencingRecords {
+public final class FencingRecordXml {
 
-  private FencingRecords() {}
+  private FencingRecordXml() {}
 
   /**
    * Returns the form for clients, used in answers, events and histories: {@code <fenced id=""

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The machine at both ends of a connection to a remote node. */
-final class ConnectionsTest {
+final class RemoteConnectionStepsTest {
 
   private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner =
       Samples.runner(ExecutorState.initial(FIRST, 2));

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param callId the id of the {@link Call}
  */
-public record Entry(long callId, OperationOrder order, Outcome outcome, Times times) {
+public record RecordedResult(long callId, OperationOrder order, Outcome outcome, Times times) {
 
   /**
    * The times of a call.
@@ -23,8 +23,8 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
   public record Times(long changedMillis, long queuedMillis, long tookMillis) {}
 
   /** Returns this entry with a change time of at least {@code changedMillis}, since 1970. */
-  Entry changedNotBefore(long changedMillis) {
-    return new Entry(
+  RecordedResult changedNotBefore(long changedMillis) {
+    return new RecordedResult(
         callId,
         order,
         outcome,
@@ -78,7 +78,7 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
   }
 
   /** Returns this entry with the call id of the entry that it replaces as a parameter. */
-  Entry after(Entry replaced) {
+  RecordedResult after(RecordedResult replaced) {
     String call = Long.toString(replaced.callId);
     return of(
         order.operation(),
@@ -86,18 +86,18 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
   }
 
   /** Returns this entry with the agent and the parameters of {@code start}. */
-  Entry asStartedBy(OperationOrder start) {
-    return new Entry(callId, order.asStartedBy(start), outcome, times);
+  RecordedResult asStartedBy(OperationOrder start) {
+    return new RecordedResult(callId, order.asStartedBy(start), outcome, times);
   }
 
   /** Returns this entry as the result of another operation. */
-  Entry as(String operation) {
+  RecordedResult as(String operation) {
     return of(OperationKey.once(operation), order.parameters());
   }
 
-  private Entry of(OperationKey operation, ImmutableSortedMap<String, String> parameters) {
+  private RecordedResult of(OperationKey operation, ImmutableSortedMap<String, String> parameters) {
     OperationOrder other =
         new OperationOrder(order.key(), order.resource(), order.agent(), operation, parameters);
-    return new Entry(callId, other, outcome, times);
+    return new RecordedResult(callId, other, outcome, times);
   }
 }

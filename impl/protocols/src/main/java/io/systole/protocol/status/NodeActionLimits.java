@@ -18,7 +18,7 @@ import java.util.Set;
  * The places of a node are how many operations it runs at once: {@code PCMK_node_action_limit}, or
  * else {@code node-action-limit}, or else two per processor. A member reports them in its history.
  */
-public final class NodePlaces {
+public final class NodeActionLimits {
   /** The variable that sets the limit of one node. */
   public static final String VARIABLE = "PCMK_node_action_limit";
 
@@ -43,7 +43,7 @@ public final class NodePlaces {
   private static final String OWN_LIMIT = "action-limit";
   private static final String DEFAULT_LIMIT = "default-action-limit";
 
-  private NodePlaces() {}
+  private NodeActionLimits() {}
 
   /** The places of a node. {@code ownLimit} is its {@code PCMK_node_action_limit}, or 0. */
   public static Places of(int ownLimit, int processors) {
@@ -64,7 +64,7 @@ public final class NodePlaces {
     for (NodeName node : members) {
       cib.nodeState(node)
           .flatMap(state -> state.at("lrm", "lrm_resources"))
-          .flatMap(NodePlaces::reportedIn)
+          .flatMap(NodeActionLimits::reportedIn)
           .ifPresent(places -> all.put(node, places));
     }
     return all.buildOrThrow();

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param expectedVotes the configured number of expected votes, if there is one
  * @param device the quorum device, if there is one
  */
-public record Voting(
+public record QuorumConfiguration(
     ImmutableList<Integer> nodeVotes,
     Optional<Integer> expectedVotes,
     ImmutableSet<Option> options,

@@ -1,7 +1,7 @@
 package io.systole.protocol.cib;
 
 /** Why a round begins no term, in words for an administrator. */
-public record Obstacle(String reason, String remedy, Awaits awaits) {
+public record TermObstacle(String reason, String remedy, Awaits awaits) {
 
   /** The event that ends an obstacle. It decides whether a change waits or is refused. */
   public enum Awaits {

@@ -13,25 +13,25 @@ import io.systole.kernel.SortedCollections;
  * @param unfenced the lost cluster nodes. Another DC may have given them orders, so each counts as
  *     a holder of every resource
  */
-public record Surroundings(
+public record ClaimContext(
     Allowances allowed,
     ImmutableSortedSet<NodeName> present,
     ImmutableSortedSet<NodeName> unfenced) {
 
-  static final Surroundings NONE =
-      new Surroundings(Allowances.NONE, ImmutableSortedSet.of(), ImmutableSortedSet.of());
+  static final ClaimContext NONE =
+      new ClaimContext(Allowances.NONE, ImmutableSortedSet.of(), ImmutableSortedSet.of());
 
   /** Whether a claim counts. On an absent node it counts only if the resource needs fencing. */
   boolean counts(String resource, NodeName node) {
     return allowed.of(resource).needsFencing() || present.contains(node);
   }
 
-  Surroundings without(NodeName node) {
-    return new Surroundings(allowed, SortedCollections.without(present, node), unfenced);
+  ClaimContext without(NodeName node) {
+    return new ClaimContext(allowed, SortedCollections.without(present, node), unfenced);
   }
 
-  Surroundings fenced(NodeName node) {
-    return new Surroundings(
+  ClaimContext fenced(NodeName node) {
+    return new ClaimContext(
         allowed,
         SortedCollections.without(present, node),
         SortedCollections.without(unfenced, node));

@@ -29,16 +29,16 @@ import java.util.stream.Stream;
  *
  * <p>Spec: {@code Overlaps}, {@code AwaitsReport} and {@code Objection} of ClaimRules.
  */
-final class Guard {
+final class ClaimGuard {
 
   private final Claims claims;
-  private final Surroundings around;
+  private final ClaimContext around;
 
   /** The entries of the ledger, by the configured id of their resource. */
   private final ListMultimap<String, LedgerEntry> entries =
       MultimapBuilder.treeKeys().arrayListValues().build();
 
-  Guard(Holdings holdings, Collection<LedgerEntry> entries) {
+  ClaimGuard(ClaimTracker holdings, Collection<LedgerEntry> entries) {
     this.claims = holdings.claims();
     this.around = holdings.around();
     entries.forEach(this::take);
@@ -116,10 +116,11 @@ final class Guard {
                     claim -> ends.contains(claim.node()) && isAlike.test(claim)));
     List<Claim> own = requireNonNull(isOwn.get(true));
     List<Claim> others = requireNonNull(isOwn.get(false));
-    if (call.is(Task.MIGRATE_TO) && own.stream().anyMatch(Guard::isPromoted)) {
-      return refusal(call, Cause.PROMOTED, own.stream().filter(Guard::isPromoted).map(Claim::node));
+    if (call.is(Task.MIGRATE_TO) && own.stream().anyMatch(ClaimGuard::isPromoted)) {
+      return refusal(
+          call, Cause.PROMOTED, own.stream().filter(ClaimGuard::isPromoted).map(Claim::node));
     }
-    List<Claim> promoted = others.stream().filter(Guard::isPromoted).toList();
+    List<Claim> promoted = others.stream().filter(ClaimGuard::isPromoted).toList();
     if (call.is(Task.PROMOTE) && count(promoted, allowed) >= allowed.promoted()) {
       return refusal(call, Cause.PROMOTED, promoted.stream().map(Claim::node));
     }
@@ -168,7 +169,7 @@ final class Guard {
     Stream<Claim> coming =
         entriesOf(call)
             .filter(entry -> entry.isOpen() && entry.call().activates())
-            .map(Holdings::madeBy);
+            .map(ClaimTracker::madeBy);
     return Stream.concat(claims.ofAllInstances(Allowances.configuredId(call.resource())), coming)
         .filter(claim -> around.counts(claim.resource(), claim.node()));
   }

@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param seen the greatest epoch that this controller knows
  * @param fencer whether this node's fencer answers
  */
-public record Situation(Optional<View> view, Epoch seen, boolean fencer, FencingPolicy policy) {
+public record FencingContext(
+    Optional<View> view, Epoch seen, boolean fencer, FencingPolicy policy) {
 
   /** Whether this partition may fence at all. */
   boolean mayFence() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Watchdogs may fence only where no two parts of a cluster can have quorum at once. */
-class VotingTest {
+class QuorumConfigurationTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -42,7 +42,7 @@ class VotingTest {
   void aConfigurationIsRefusedByName(
       String votes,
       @Nullable Integer expected,
-      Voting.@Nullable Option option,
+      QuorumConfiguration.@Nullable Option option,
       @Nullable Integer device,
       String id) {
     assertEquals(id, id(voting(votes, expected, option, device).refusal(TIMEOUT)));
@@ -58,7 +58,7 @@ class VotingTest {
   })
   void aViewIsComparedOnlyIfNodesAndVotesAreTheSame(
       String votes,
-      Voting.@Nullable Option option,
+      QuorumConfiguration.@Nullable Option option,
       @Nullable Integer device,
       int quorum,
       String id) {
@@ -87,12 +87,12 @@ class VotingTest {
     assertTrue(refusal.message().endsWith("; " + refusal.remedy()));
   }
 
-  private static Voting voting(
+  private static QuorumConfiguration voting(
       String votes,
       @Nullable Integer expected,
-      Voting.@Nullable Option option,
+      QuorumConfiguration.@Nullable Option option,
       @Nullable Integer device) {
-    return new Voting(
+    return new QuorumConfiguration(
         Splitter.on(' ')
             .splitToStream(votes)
             .map(Integer::valueOf)
@@ -100,7 +100,7 @@ class VotingTest {
         Optional.ofNullable(expected),
         option == null ? ImmutableSet.of() : ImmutableSet.of(option),
         Optional.ofNullable(device)
-            .map(delay -> new Voting.QuorumDevice(1, Duration.ofSeconds(delay))));
+            .map(delay -> new QuorumConfiguration.QuorumDevice(1, Duration.ofSeconds(delay))));
   }
 
   private static String id(Optional<WatchdogRefusal> refusal) {

@@ -15,8 +15,8 @@ import java.util.Optional;
  *
  * <p>Spec: MonitorsNode.
  */
-final class Hints {
-  private Hints() {}
+final class EarlyMonitors {
+  private EarlyMonitors() {}
 
   static Step<ExecutorState, ExecutorEffect> watchesWanted(
       ExecutorState state, ImmutableSortedSet<String> wanted) {
@@ -51,7 +51,7 @@ final class Hints {
    * Clears the hint that a monitor's result has answered. Returns true instead if the monitor has
    * to run again at once, because it began before the hint and may have missed the failure.
    */
-  static boolean answered(ExecutorStepBuilder draft, Entry result) {
+  static boolean answered(ExecutorStepBuilder draft, RecordedResult result) {
     String id = result.order().resource();
     Watches watches = draft.state().watches();
     Optional<Hint> hint = watches.hint(id);
@@ -72,12 +72,12 @@ final class Hints {
   }
 
   /** Adds the evidence of a preceding hint to the exit reason of a failure. */
-  static Entry explained(Watches watches, Entry result) {
+  static RecordedResult explained(Watches watches, RecordedResult result) {
     return watches
         .evidence(result.order().resource())
         .filter(_ -> result.isFailure())
         .map(evidence ->
-            new Entry(
+            new RecordedResult(
                 result.callId(), result.order(), result.outcome().after(evidence), result.times()))
         .orElse(result);
   }

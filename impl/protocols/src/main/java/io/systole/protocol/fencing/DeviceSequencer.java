@@ -18,12 +18,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The originator's requests to use fence devices, one at a time, until a level succeeds. */
-final class DeviceOrders {
+final class DeviceSequencer {
 
   /** The extra time for the executing peer's answer, beyond the time for its agents. */
   static final Duration GRACE = Duration.ofSeconds(5);
 
-  private DeviceOrders() {}
+  private DeviceSequencer() {}
 
   /** Begins with the first level, once the peers' offers are known. */
   static PartialStep begin(

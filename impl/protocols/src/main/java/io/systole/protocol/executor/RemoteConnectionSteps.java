@@ -8,9 +8,9 @@ import io.systole.protocol.executor.ExecutorEffect.Tell;
 import java.util.Optional;
 
 /** The executor's steps when a connection to a remote node begins or is lost (ADR 65). */
-final class Connections {
+final class RemoteConnectionSteps {
 
-  private Connections() {}
+  private RemoteConnectionSteps() {}
 
   /**
    * Begins a connection. Only the claims, with their parameters, and the running calls are kept. A
@@ -57,8 +57,9 @@ final class Connections {
     for (ManagedResource resource : state.resources().values()) {
       ManagedResource left = resource.idle().withWaiting(ImmutableList.of());
       for (Call call : resource.unreported().toList()) {
-        Entry entry =
-            new Entry(call.id(), call.order(), Outcome.CUT_OFF, new Entry.Times(atMillis, 0, 0));
+        RecordedResult entry =
+            new RecordedResult(
+                call.id(), call.order(), Outcome.CUT_OFF, new RecordedResult.Times(atMillis, 0, 0));
         left = left.with(left.history().with(entry)).with(left.claim().during(call.order()));
         if (call.operation().isRecurring()) {
           left = left.recur(Recurrence.first(call).told(Outcome.CUT_OFF));

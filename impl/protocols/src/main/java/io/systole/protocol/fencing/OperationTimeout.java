@@ -12,21 +12,21 @@ import java.util.Map;
  *
  * <p>Source: Pacemaker Explained, chapter "Fencing", "Fencing Timeouts".
  */
-final class OperationTime {
+final class OperationTimeout {
 
-  private OperationTime() {}
+  private OperationTimeout() {}
 
   /** The time for all possible attempts, and at least the client's own timeout. */
   static Duration of(
       FenceRequest request, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     FencingAction wanted = request.aim().action();
-    Duration sum = DeviceOrders.GRACE;
+    Duration sum = DeviceSequencer.GRACE;
     for (ImmutableList<Offer> ofPeer : offers.values()) {
       for (Offer offer : ofPeer) {
         for (Map.Entry<FencingAction, Duration> budget : offer.budgets().entrySet()) {
           // A reboot may be carried out as off and on.
           if (budget.getKey() == wanted || wanted == FencingAction.REBOOT) {
-            sum = sum.plus(budget.getValue()).plus(DeviceOrders.GRACE);
+            sum = sum.plus(budget.getValue()).plus(DeviceSequencer.GRACE);
           }
         }
       }

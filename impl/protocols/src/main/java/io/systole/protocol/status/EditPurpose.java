@@ -1,7 +1,7 @@
 package io.systole.protocol.status;
 
 /** The purpose of a batch of edits. */
-public enum Purpose {
+public enum EditPurpose {
   /** Results of this node's operations. */
   RESULTS(false),
   /** Results that wait for further results, to share one change of the CIB. */
@@ -21,7 +21,7 @@ public enum Purpose {
 
   private final boolean ofDc;
 
-  Purpose(boolean ofDc) {
+  EditPurpose(boolean ofDc) {
     this.ofDc = ofDc;
   }
 
