@@ -16,13 +16,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The stop of a machine would end the unmanaged resources in its guest. So the plan holds (does not
- * stop) the machine, unless a failure, a shutdown, a ticket or the quorum requires its stop.
+ * Stopping a guest's machine would end the unmanaged resources in the guest. So the plan holds the
+ * guest: it keeps the machine running, unless a failure, a shutdown, a ticket or a lost quorum
+ * requires the stop.
  */
 final class HeldGuests {
   private HeldGuests() {}
 
-  /** The guests that have to be held, judged by a plan that has not held them. */
+  /** The guests whose machines must keep running, although the plan would stop them. */
   static List<String> in(Plan plan) {
     ClusterState cluster = plan.cluster();
     List<Node> endangered =
@@ -65,7 +66,7 @@ final class HeldGuests {
     return Stream.concat(active, claimed(cluster)).distinct().filter(HeldGuests::isHealthyGuest);
   }
 
-  /** An unmanaged resource on another node can block a stop in a guest. */
+  /** The guests in which a required stop is blocked, as by an unmanaged resource elsewhere. */
   private static Stream<Node> withBlockedStops(Plan plan) {
     OrderedActions ordered = plan.ordered();
     return plan.cluster().nodes().stream()
@@ -91,7 +92,7 @@ final class HeldGuests {
         .flatMap(claim -> Stream.ofNullable(cluster.node(claim.node().value())));
   }
 
-  /** Whether a machine's stop is required, even if a claim in the guest blocks it until a probe. */
+  /** Whether the plan requires a machine's stop, even one that is blocked until a probe. */
   private static boolean isToStop(Plan plan, Resource machine) {
     return !machine.status().running().isEmpty()
         && plan.assignment().managed(machine)

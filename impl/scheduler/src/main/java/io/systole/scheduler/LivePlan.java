@@ -29,7 +29,7 @@ import java.util.function.Function;
  */
 public final class LivePlan {
 
-  /** Limits the rounds, since a placement may never become stable. */
+  /** The most predictions of later moves per plan, since resources may never stop moving. */
   private static final int MAX_LOOKS_AHEAD = 4;
 
   private final Function<Element, ClusterState> reader;
@@ -45,7 +45,7 @@ public final class LivePlan {
     this.parameters = parameters;
   }
 
-  /** A planner that reads a CIB in this way, at the time of the plan. */
+  /** Creates a planner. {@code reader} must read each CIB as of the time of the plan. */
   public static LivePlan reading(Function<Element, ClusterState> reader) {
     return new LivePlan(reader, Assignment::of, Projection.Parameters.AS_CONFIGURED);
   }

@@ -93,7 +93,7 @@ final class LookAhead {
             .toList());
   }
 
-  /** Whether a plan activates something, and has scores that its own steps may change. */
+  /** Whether a plan starts or promotes something, and its own steps may change its scores. */
   private static boolean hasSoftScores(Plan plan) {
     ClusterState cluster = plan.cluster();
     return steps(plan).anyMatch(Action::activates)
@@ -109,7 +109,7 @@ final class LookAhead {
                     one.is(Task.PROMOTE) && hasProbes(plan, requireNonNull(one.resource()).top())));
   }
 
-  /** Whether the plan stops a dependent, whose scores may count only while it runs. */
+  /** Whether the plan stops a colocation's dependent, whose scores may then stop counting. */
   private static boolean endsInfluence(Plan plan) {
     return steps(plan)
         .filter(one -> one.is(Task.STOP) && plan.ordered().isOrder(one))
@@ -121,8 +121,9 @@ final class LookAhead {
   }
 
   /**
-   * Whether the plan starts a primary whose dependent has no node. The assignment ignores the
-   * dependent's scores if they leave the primary no node. Stickiness lets the next plan apply them.
+   * Whether the plan starts a colocation's primary whose dependent gets no node. The assignment
+   * ignores the dependent's scores if they would leave the primary without a node. Once the primary
+   * runs, its stickiness lets the next plan apply those scores.
    */
   private static boolean strandsDependent(Plan plan) {
     Set<Resource> started =
@@ -138,8 +139,8 @@ final class LookAhead {
   }
 
   /**
-   * The assignment counts a blocked resource on a node where it will not start. The next plan may
-   * count that resource on another node.
+   * Whether a start is blocked. The assignment still counts the resource on the node of that start,
+   * and the next plan may count it on another node.
    */
   private static boolean hasBlockedStart(Plan plan) {
     return plan.ordered().all().stream()
@@ -147,8 +148,8 @@ final class LookAhead {
   }
 
   /**
-   * Whether a start is on a node with a negative score. Only dependents outweigh that score, and
-   * their weight depends on the nodes that are left.
+   * Whether a resource starts on a node where its own score is negative. Only the scores of its
+   * dependents can outweigh that, and their weight depends on which nodes are left.
    */
   private static boolean startsOnAvoidedNode(Plan plan, Action step) {
     Scores own = plan.preferences().scores(requireNonNull(step.resource()));
@@ -156,7 +157,7 @@ final class LookAhead {
     return step.is(Task.START) && own.has(node) && own.get(node) < 0;
   }
 
-  /** A promotion score counts only on the nodes where the clone has been probed. */
+  /** Whether the plan probes a clone. Its promotion scores count only on probed nodes. */
   private static boolean hasProbes(Plan plan, Resource clone) {
     return clone.primitives().anyMatch(one -> plan.ordered().isPlanned(one, Task.MONITOR));
   }
@@ -178,7 +179,7 @@ final class LookAhead {
             .toList());
   }
 
-  /** The assignment for this state; empty if no subject would leave its node or be demoted. */
+  /** The placement for this state; empty if none of the subjects would move or be demoted. */
   private static Optional<PlacementGoal> moves(
       ClusterState cluster, Set<String> subjects, SetMultimap<String, String> blocked) {
     Assignment assignment = Assignment.of(cluster, Preferences.of(cluster));
@@ -201,7 +202,7 @@ final class LookAhead {
     return moves ? Optional.of(new PlacementGoal(subjects, outcome)) : Optional.empty();
   }
 
-  /** Whether a colocation may move resources later. A mandatory one only confirms their nodes. */
+  /** Whether a colocation may make the next plan move resources, as an optional one can. */
   private static boolean isSoft(Colocation colocation) {
     return colocation.score() < Score.INFINITY
         || !colocation.influence()

@@ -26,7 +26,7 @@ public record Plan(
     OrderedActions ordered,
     GraphDocument graph) {
 
-  /** The phases that can be made in several ways. */
+  /** The scheduler's phases that a live or an explained plan replaces with its own. */
   record Phases(
       Function<ClusterState, Preferences> prefer,
       BiFunction<ClusterState, Preferences, Assignment> assign,

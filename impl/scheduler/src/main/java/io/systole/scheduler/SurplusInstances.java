@@ -24,9 +24,10 @@ final class SurplusInstances {
   private SurplusInstances() {}
 
   /**
-   * Numbers a surplus group with an unmanaged member first. Histories get their instance numbers in
-   * status order, so the group would lose its other members, and regain them once it has a number.
-   * Other clones keep their numbers, or this recovery would change their surplus instances.
+   * Gives the first instance numbers of a clone to surplus groups with an unmanaged member.
+   * Histories normally get their numbers in the order of the status. Such a group would then lose
+   * its other members as surplus, and regain them once it has a regular number. Other clones keep
+   * their numbers, since renumbering would change which of their instances are surplus.
    *
    * @return the CIB that names the clones and nodes of such groups; empty if there is none
    */
@@ -55,7 +56,7 @@ final class SurplusInstances {
   }
 
   /**
-   * The placement of a plan, without the surplus instances that the plan would restart.
+   * The plan's placement, minus the instances beyond {@code clone-max} that it would restart.
    *
    * @param subjects further resources that keep their planned nodes
    * @return empty if the plan restarts no surplus instance

@@ -37,7 +37,6 @@ public final class Action {
   String configuredOperation = "";
   private ImmutableMap<String, String> meta = ImmutableMap.of();
 
-  /** Names an action. */
   public static final class Name {
     private final @Nullable Resource resource;
     private final String operation;
@@ -98,7 +97,7 @@ public final class Action {
       return key;
     }
 
-    /** Returns this name if both names have the default key, and else the other name. */
+    /** Returns this name if both have the default key, so that the key is built only once. */
     Name sharedWith(Name other) {
       return usual && other.usual ? this : other;
     }
@@ -249,7 +248,6 @@ public final class Action {
     return meta;
   }
 
-  /** Adds to {@link #meta}. */
   void addMeta(String name, String value) {
     addMeta(ImmutableMap.of(name, value));
   }

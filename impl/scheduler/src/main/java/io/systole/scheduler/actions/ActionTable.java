@@ -31,7 +31,6 @@ public final class ActionTable {
     }
   }
 
-  /** Adds an action that is not there yet. */
   Action add(Action.Name name, @Nullable Node node) {
     Resource resource = name.resource();
     TaskActions others = resource == null ? null : of(name, resource);
@@ -100,7 +99,6 @@ public final class ActionTable {
     return found == null ? ImmutableList.of() : found.all();
   }
 
-  /** All actions of a resource. */
   public List<Action> of(Resource resource) {
     List<Action> found = new ArrayList<>();
     for (TaskActions actions = byResource[resource.index()];
@@ -136,7 +134,6 @@ public final class ActionTable {
     return "stonith-" + node.name() + "-" + how;
   }
 
-  /** The stops on a node. */
   public List<Action> stopsOn(Node node) {
     return Collections.unmodifiableList(stopsOn.get(node.index()));
   }

@@ -116,7 +116,6 @@ public final class Actions {
     return neverOn.containsEntry(clone, node);
   }
 
-  /** The role that a primitive will have. */
   public Role nextRole(Resource resource) {
     return nextRoles[resource.index()];
   }

@@ -117,7 +117,7 @@ final class ActionsBuilder {
 
   // Actions
 
-  /** Finds or creates the action with this name on the node, and requires it unless optional. */
+  /** Finds or creates an action on a node. Marks it as required unless {@code optional}. */
   Action action(Action.Name name, @Nullable Node node, boolean optional) {
     Action action = find(name, node);
     if (action == null) {
@@ -195,7 +195,8 @@ final class ActionsBuilder {
       return true;
     }
     Options.NoQuorumPolicy policy = cluster.noQuorumPolicy();
-    // A resource that is owed a start was active in this partition until its restart began.
+    // A resource that is owed a start counts as active: it ran in this partition until its restart
+    // began.
     boolean owed = preferences.duties().isOwedMore(resource);
     return switch (policy) {
       case STOP -> false;

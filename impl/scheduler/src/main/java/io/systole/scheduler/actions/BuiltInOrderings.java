@@ -99,7 +99,8 @@ final class BuiltInOrderings {
       case GROUP -> addGroup(resource);
       case CLONE -> addClone(resource);
       case BUNDLE -> {
-        // The parts come first: a placeholder start would not be ordered after any stop.
+        // Order the parts first. Otherwise the bundle's orderings could create a placeholder start,
+        // which would not be ordered after any stop.
         resource.children().forEach(this::add);
         bundles.add(resource);
       }
@@ -121,7 +122,8 @@ final class BuiltInOrderings {
     if (roles || actions.role(resource).compareTo(Role.UNPROMOTED) > 0) {
       actions.order(
           resource, Task.DEMOTE, resource, Task.STOP, Ordering.bits(PROMOTED_THEN_IMPLIES_FIRST));
-      // In Pacemaker's graph, a member of a group may stay unpromoted after an implied restart.
+      // A restart that another action implies must lead to the promotion as well. In Pacemaker's
+      // graph, a member of a group may stay unpromoted after such a restart.
       boolean returns =
           actions.cluster.isForLivePlan() && actions.nextRole(resource) == Role.PROMOTED;
       actions.order(resource, Task.START, resource, Task.PROMOTE, returns ? RAISES : BLOCKS);
@@ -255,9 +257,9 @@ final class BuiltInOrderings {
   }
 
   /**
-   * After a clean-up an earlier member looks stopped until its probe. In Pacemaker's graph the
-   * later members of a cloned group restart meanwhile. A probe on a remote node may itself wait for
-   * their stops.
+   * Makes a member of a cloned group stop or demote only after the probes of earlier members. After
+   * a clean-up these look stopped until their probes, and in Pacemaker's graph the later members
+   * restart meanwhile. Remote nodes are skipped: a probe there may itself wait for these stops.
    */
   private void awaitProbes(Resource group, Resource member) {
     Node node = member.status().onlyRunning();
@@ -324,7 +326,8 @@ final class BuiltInOrderings {
       actions.order(instance, Task.START, clone, Task.STARTED, SHOWS_THEN);
       actions.order(clone, Task.STOP, instance, Task.STOP, SHOWS_FIRST);
       actions.order(instance, Task.STOP, clone, Task.STOPPED, SHOWS_THEN);
-      // The pseudo-actions of a group with a blocked member are in no graph, so order the members.
+      // Order each member before the clone's completion directly. If one member is blocked, the
+      // group's pseudo-actions are not in the graph, and pass no ordering on.
       for (Resource member :
           actions.cluster.isForLivePlan() ? instance.children() : List.<Resource>of()) {
         actions.order(member, Task.START, clone, Task.STARTED, ORDER);

@@ -30,7 +30,7 @@ final class BundleOrderings {
   void add(Resource bundle) {
     Resource content = bundle.content();
     if (content != null) {
-      // A mere restart of the content does not involve the bundle, unless a container starts.
+      // The bundle's start enters the graph only for a new or failed instance, not for a restart.
       actions.order(
           bundle,
           Task.START,
@@ -58,7 +58,7 @@ final class BundleOrderings {
         .anyMatch(i -> actions.assignment.node(i) != null && isNewOrRecovered(i));
   }
 
-  /** The start of a failed instance is certain at once, unless it follows a demotion. */
+  /** Whether an instance is sure to start: it is inactive, or has failed and is not promoted. */
   private static boolean isNewOrRecovered(Resource instance) {
     ResourceStatus status = instance.status();
     return status.running().isEmpty() || (status.failed() && status.role() != Role.PROMOTED);

@@ -97,8 +97,8 @@ final class FencingActions {
     fencing.optional = false;
     Node.FenceReason reason = actions.conditions.fenceReason(node);
     if (!node.fenceReasons().isEmpty() || !node.running().isEmpty()) {
-      // Sort this fencing as if it had been created before all probes, and the fencings of cluster
-      // nodes before those of remote nodes.
+      // Set the position in the graph: as if this fencing had been created before all probes.
+      // Fencings of cluster nodes count as created before those of remote nodes.
       int all = actions.cluster.nodes().size();
       fencing.place = node.index() - (node.isMember() ? 2 * all : all);
     }
@@ -109,8 +109,9 @@ final class FencingActions {
   }
 
   /**
-   * A node that was fenced too often and still fails is not rebooted again. Each failed probe there
-   * counts as a second copy, so each return would stop the resources on the healthy nodes.
+   * Whether to switch a node off instead of rebooting it: it was fenced too often and still fails.
+   * A failed probe there counts as a second copy of the resource. So each return of the node would
+   * stop the resources on the healthy nodes.
    */
   private boolean staysOff(Node node) {
     return node.held()
@@ -128,7 +129,8 @@ final class FencingActions {
     }
     List<Node> members = actions.cluster.nodes().stream().filter(Node::isMember).toList();
     IntSummaryStatistics priorities = members.stream().mapToInt(Node::priority).summaryStatistics();
-    // A minority does not fence a majority, so there is no race for the node to win.
+    // The delay lets the target fence this node first. If most nodes are online, the target is in a
+    // minority, which does not fence, so no delay is needed.
     boolean race = 2 * members.stream().filter(Node::online).count() <= members.size();
     boolean important =
         node.priority() == priorities.getMax() && priorities.getMin() < priorities.getMax();

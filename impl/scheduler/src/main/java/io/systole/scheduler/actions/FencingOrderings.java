@@ -75,8 +75,9 @@ final class FencingOrderings {
   }
 
   /**
-   * Whether a resource need not wait for the fencing of a guest, which is the stop of its machine
-   * and may take minutes. In a live plan, only resources wait that may be or become active there.
+   * Whether a resource need not wait for a guest's fencing, which stops the guest's machine and may
+   * take minutes. In a live plan, a resource waits only if it may be or become active in that
+   * guest.
    */
   private boolean isApart(Resource resource, Node guest) {
     if (!guest.isGuest() || guest.machine().isEmpty() || !actions.cluster.isForLivePlan()) {
@@ -110,7 +111,8 @@ final class FencingOrderings {
 
   private void orderStops(Resource resource, Node node, Action fencing) {
     boolean implied = resource.needsFencing() || node.isGuest();
-    // In a replica, the stop of the bundle follows the container's stop and covers this stop.
+    // On a replica's node, this stop needs no ordering after the fencing: the bundle's stop follows
+    // the container's stop, and includes this stop.
     boolean direct = implied && !node.isReplica();
     Resource top = resource.top();
     Action topStop = actions.table.first(top, Task.STOP, 0, null);

@@ -35,7 +35,7 @@ final class GuestFencing {
     fencing.runnable = true;
     Action stop = container == null ? null : actions.table.first(container, Task.STOP, 0, null);
     if (stop != null) {
-      // The container's stop ends everything in the guest, so a following start does not matter.
+      // The guest counts as fenced once its container has stopped, even if that starts again.
       follow(fencedWith(stop), fencing);
       if (container != null && actions.cluster.isForLivePlan()) {
         // The guest may be in any copy of a machine that is active on several nodes.

@@ -31,7 +31,8 @@ final class GuestProbes {
       return false;
     }
     if (stops(container, node)) {
-      // A deleted guest has lost its bans, and its claims show what it holds.
+      // No start waits for a deleted guest: its bans are gone, so any resource could seem to be in
+      // it. Its claims show which resources it really holds.
       if (!(container.orphan() && actions.cluster.isForLivePlan())) {
         actions.order(container, Task.STOP, resource.top(), Task.START, Ordering.bits(ORDERED));
       }

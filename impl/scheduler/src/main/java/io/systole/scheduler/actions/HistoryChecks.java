@@ -72,7 +72,7 @@ final class HistoryChecks {
     }
   }
 
-  /** A migration from a node in standby would hide a changed parameter. */
+  /** Whether the resource may migrate away, which would hide a change of its parameters. */
   private boolean mayMigrateFrom(Resource resource, Node node) {
     return actions.cluster.isForLivePlan()
         && resource.allowsMigration()
@@ -89,8 +89,9 @@ final class HistoryChecks {
   }
 
   /**
-   * The history keeps only the last call. A promotion before a reload would hide that the reload is
-   * due. A reload is recorded as a start or promotion, and would hide an owed demotion.
+   * Orders each reload after the resource's demotion and before its promotion, because a history
+   * keeps only the last call. An earlier promotion would hide that the reload is due. An earlier
+   * reload, which is recorded as a start or promotion, would hide that the demotion is owed.
    */
   void orderReloads() {
     for (Action reload : reloads) {
@@ -111,8 +112,8 @@ final class HistoryChecks {
   }
 
   /**
-   * Checks the agent of the instance that a history names, even if the history was assigned to
-   * another instance.
+   * Cleans up the instance whose name a history has, if that instance's agent has changed. This
+   * applies even if the history was assigned to another anonymous instance.
    */
   private void checkNamesakes(Resource owner, Node node, ResourceStatus.History history) {
     if (!owner.anonymousInstance()) {
@@ -134,7 +135,8 @@ final class HistoryChecks {
       ResourceStatus status = resource.status();
       status.histories().forEach((node, history) -> noteRecurring(resource, node, history));
       for (Node node : status.mustStopOn()) {
-        // A failure inside a container requires this stop until the failed resource has started.
+        // A failure inside a container requires the container's stop until the failed resource has
+        // started again. So the stop is optional once the recovery has started the container.
         actions.action(
             resource, Task.STOP, node, actions.preferences.duties().hasStarted(resource));
       }
@@ -155,7 +157,7 @@ final class HistoryChecks {
       Action action =
           actions.action(
               Action.Name.of(resource, entry.operation(), entry.intervalMillis()), node, true);
-      // A monitor that restarts with a connection would fail while its resource stops.
+      // A new connection must not restart the monitor of a stopping resource: it would fail.
       action.runnable &= !resource.orphan() && actions.assignment.node(resource) != null;
       action.reschedule |= resource.status().isExpiredMonitor(node, entry.id());
     }
@@ -167,7 +169,7 @@ final class HistoryChecks {
         || (actions.cluster.isForLivePlan() && history.recorded().isSuperseded(entry));
   }
 
-  /** Checks the failures whose parameters depend on where containers are assigned. */
+  /** Clears fail counts if parameters have changed that depend on a container's planned node. */
   private void checkUnresolvedFailures() {
     for (ClusterState.UnresolvedFailure failure : actions.cluster.unresolvedFailures()) {
       Digests.Change change = digests.compare(failure.resource(), failure.node(), failure.entry());
@@ -267,7 +269,7 @@ final class HistoryChecks {
             != metas.policy(resource, entry.operation(), entry.intervalMillis()).tolerated();
   }
 
-  /** Whether an unchanged monitor has failed. It would fail again after each clearing. */
+  /** Whether an unchanged monitor has failed. Clearing its fail count would only let it recur. */
   private boolean failsAsDefined(Resource resource, Node node, ResourceStatus.History history) {
     return actions.cluster.isForLivePlan()
         && history.entries().stream()
@@ -293,7 +295,8 @@ final class HistoryChecks {
     cancel.addMeta("call_id", Integer.toString(entry.callId()));
     actions.order(Ordering.End.of(resource, Task.STOP), Ordering.End.of(cancel), ORDERED);
     if (actions.cluster.isForLivePlan()) {
-      // Clearing the fail count would erase the entries that show the monitor to a new plan.
+      // Cancel first: clearing the fail count erases the monitor's history entries, so a new plan
+      // would not know that the monitor still runs.
       actions.order(
           Ordering.End.only(cancel),
           Ordering.End.of(resource, Task.CLEAR_FAIL_COUNT),
@@ -332,7 +335,8 @@ final class HistoryChecks {
         if (!recurring) {
           actions.outdated.put(resource, node);
         } else if (actions.cluster.isForLivePlan() && node != actions.assignment.node(resource)) {
-          // Each plan would repeat the monitor on the assigned node, which changes nothing here.
+          // The monitor is not on the assigned node. Repeating it there would leave this node's
+          // entry outdated, so every plan would repeat it.
           return true;
         }
         actions.action(name(resource, entry), null, false).reason =
@@ -356,7 +360,7 @@ final class HistoryChecks {
 
   private void reload(Resource resource, Node node) {
     ResourceStatus status = resource.status();
-    // A recovery by a demotion does not apply the new parameters.
+    // A restart makes the reload needless. A recovery by a mere demotion does not.
     boolean restarts = actions.cluster.isForLivePlan() ? status.stopFirst() : status.failed();
     if (!actions.assignment.managed(resource) || restarts) {
       return;
@@ -371,7 +375,7 @@ final class HistoryChecks {
     if (actions.cluster.isForLivePlan()
         && node != actions.assignment.node(resource)
         && new MigrationActions(actions).possible(resource, node)) {
-      // A migration takes the old parameters along.
+      // Reload before the migration, which would carry the old parameters to the target.
       actions.order(first, Ordering.End.of(resource, Task.MIGRATE_TO), ORDERED);
       actions.order(first, Ordering.End.of(resource, Task.STOP), ORDERED);
     } else {

@@ -37,7 +37,7 @@ final class MigrationActions {
         && actions.conditions.available(next)
         && actions.assignment.managed(resource)
         && !status.failed()
-        // The target would record the new parameters, although the service has the old ones.
+        // After a migration, the target's history would show changed parameters as applied.
         && !(actions.cluster.isForLivePlan() && actions.outdated.containsKey(resource))
         && !(actions.cluster.isForLivePlan() && wouldBeConfused(resource, next))
         && !actions.startPending[resource.index()]
@@ -46,8 +46,9 @@ final class MigrationActions {
   }
 
   /**
-   * Anonymous instances differ only by their nodes. So the stop of one on the target would end the
-   * migrated one, and a group that has half migrated would count as two instances.
+   * Whether a migration would mix up anonymous instances, which differ only by their nodes. The
+   * stop of another instance on the target would also end the migrated instance. And a half
+   * migrated group would count as two instances.
    */
   private static boolean wouldBeConfused(Resource resource, Node target) {
     return resource.anonymousInstance()

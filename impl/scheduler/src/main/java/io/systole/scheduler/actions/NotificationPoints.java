@@ -53,7 +53,7 @@ final class NotificationPoints {
     }
     after(resource, Task.STOP, fencing);
     if (!resource.top().notifies() && stop.node != null) {
-      // No clone provides the notification lists, as for the container of a bundle with notify.
+      // No notifying clone sets these variables, as for a container of a bundle with notify.
       stop.addMeta("notify_stop_resource", resource.id());
       stop.addMeta("notify_stop_uname", stop.node.name());
     }

@@ -44,7 +44,6 @@ public record Ordering(End first, End then, int flags) {
     return new Ordering(first, then, flags & ~relation.bit());
   }
 
-  /** Packs relations into bits. */
   public static int bits(Relation... relations) {
     int bits = 0;
     for (Relation relation : relations) {

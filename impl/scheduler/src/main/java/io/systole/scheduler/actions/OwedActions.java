@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Turns the stored duties into actions where the histories alone would ask for other ones.
+ * Creates the actions for stored duties, where a plan from the histories alone would differ.
  *
  * <p>Spec: {@code Owed} of Duties.
  */
@@ -24,7 +24,7 @@ record OwedActions(ActionsBuilder actions) {
           "post_notify_stopped",
           "confirmed-post_notify_stopped");
 
-  /** Adds the steps whose reason an earlier step has removed. */
+  /** Adds the owed actions that the histories no longer call for after a recovery's first steps. */
   void addUnshown() {
     for (Duties.Step step : actions.preferences.duties().unshown()) {
       Resource resource = step.resource();
@@ -65,8 +65,8 @@ record OwedActions(ActionsBuilder actions) {
   }
 
   /**
-   * No ordering restarts an unmanaged resource, or its dependents through it. If its start or
-   * promotion has failed, the dependents cannot rely on that role.
+   * Keeps orderings from restarting an unmanaged resource, and its dependents with it. If its start
+   * or promotion has failed, that action is made unrunnable, so no dependent relies on the role.
    */
   void cancelUnmanaged() {
     for (Action action : actions.table.all()) {
@@ -85,8 +85,8 @@ record OwedActions(ActionsBuilder actions) {
   }
 
   /**
-   * A clean-up replaces a failed start by a failed probe. That probe justifies neither the start of
-   * a dependent nor the stop of running dependents.
+   * Whether a resource counts as active only by a failed probe, as after the clean-up of a failed
+   * start, and no dependent runs. Such a probe is no reason to start dependents, or to stop them.
    */
   private boolean isUnproven(Resource base) {
     return base.status().hasFailedProbe()

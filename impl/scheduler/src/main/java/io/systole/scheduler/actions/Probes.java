@@ -76,7 +76,7 @@ final class Probes {
     return enabled && node.probesAllowed();
   }
 
-  /** A shortcut that avoids a check per node, which is most of the work in a cluster at rest. */
+  /** A quick test that saves the check per node, which is most of the work in an idle cluster. */
   private boolean mayNeedProbe(Resource resource) {
     return switch (resource.kind()) {
       case PRIMITIVE -> resource.status().knownCount() < actions.cluster.nodes().size();
@@ -199,8 +199,8 @@ final class Probes {
   }
 
   /**
-   * A node that was fenced too often has to stay off, but a watchdog can only reset it. Probes that
-   * fail there would keep the resources from running on the healthy nodes.
+   * Whether a node was fenced so often that it should be off, but its watchdog can only reset it.
+   * Probes that fail there would keep the resources from running on the healthy nodes.
    */
   private boolean shouldBeOff(Node node) {
     if (!node.held()) {

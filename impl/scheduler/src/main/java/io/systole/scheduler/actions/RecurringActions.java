@@ -31,8 +31,8 @@ final class RecurringActions {
     if (resource.status().isAbandoned() || resource.status().maintenance()) {
       return;
     }
-    // The history of a possibly active resource lacks the monitors that run. Without a stop,
-    // each plan would order those monitors again.
+    // Add no monitors. The history of a possibly active resource omits its running monitors, and an
+    // unmanaged resource is never stopped, so each plan would order them again.
     if (resource.status().possiblyActive() && !resource.status().managed()) {
       return;
     }
@@ -103,7 +103,7 @@ final class RecurringActions {
     boolean optional = start.optional && running(resource, operation, node);
     Role next = actions.stuckRoles.getOrDefault(resource, actions.nextRole(resource));
     if (actions.cluster.isForLivePlan() && !actions.assignment.managed(resource)) {
-      // The role of a cloned group also changes for a member that cannot follow.
+      // An unmanaged member keeps its role, even if its cloned group gets another role.
       next = actions.role(resource);
     }
     if (!isForRole(role, next)) {
@@ -130,7 +130,7 @@ final class RecurringActions {
     }
   }
 
-  /** The monitor of an instance that cannot stop waits for no start. */
+  /** Adds the monitor of an instance whose stop is blocked. It does not wait for a start. */
   private void addInPlace(Resource resource, Operation operation, Optional<Role> role) {
     Node node = resource.status().running().getFirst();
     Role kept = requireNonNull(actions.unstoppable.get(resource));

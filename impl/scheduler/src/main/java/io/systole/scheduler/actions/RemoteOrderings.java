@@ -60,7 +60,8 @@ final class RemoteOrderings {
    */
   private void keepUntilReached(Action start, Node node, Resource connection) {
     Resource resource = start.resource;
-    // The end of the present connection may wait for this stop, which frees a node's capacity.
+    // With utilization, add no wait if the node is connected already. The restart of its connection
+    // may itself wait for this resource's stop to free a node's capacity.
     boolean reached =
         actions.cluster.isForLivePlan()
             && !actions.cluster.options().placementStrategy().equals("default")
@@ -107,8 +108,8 @@ final class RemoteOrderings {
   }
 
   /**
-   * The resources of a guest end with its container. If both block, the last link gives the reason:
-   * an unassigned connection is the cause, an assigned one only passes on its container's reason.
+   * Orders an action after the starts of a guest's connection and container. If both block it, the
+   * later ordering gives the reported reason. That is the connection only if it has no node.
    */
   private void afterGuest(Action action, Resource connection, Resource container) {
     boolean placed = actions.assignment.node(connection) != null;
@@ -145,7 +146,7 @@ final class RemoteOrderings {
     switch (action.task) {
       case START, PROMOTE, MIGRATE_FROM -> {
         if (reach == RemoteReachability.BROKEN) {
-          // The resources that ran there may need recovery first.
+          // If the connection starts again, the resources on its node may need recovery first.
           after(connection, action, FIRST_IMPLIES_THEN);
         } else {
           after(connection, action);

@@ -209,7 +209,7 @@ final class ResourceActions {
     }
   }
 
-  /** Whether only a duty asks for a task of a resource that stays where it is. */
+  /** Whether a recovery owes this stop or demotion for a resource that stays on its node. */
   private boolean owes(Resource resource, Duty.Kind task) {
     Node next = actions.assignment.node(resource);
     return actions.preferences.duties().owes(resource, task)

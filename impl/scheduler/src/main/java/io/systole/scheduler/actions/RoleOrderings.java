@@ -24,8 +24,8 @@ final class RoleOrderings {
   }
 
   /**
-   * A blocked demotion blocks the promotions of its clone. In Pacemaker's graph it only orders
-   * them, and a group that is half promoted does not even count as promoted.
+   * Makes a blocked demotion block the promotions of its clone. Pacemaker's graph only orders the
+   * promotions after the demotion, and does not count a half promoted group as promoted.
    */
   static void addForDemotions(ActionsBuilder actions) {
     for (Resource member : actions.cluster.resources()) {

@@ -56,7 +56,7 @@ final class TaskActions {
     return interval == otherInterval && lookupKey.equals(otherKey);
   }
 
-  /** Returns an equal name that shares its key with the actions on the other nodes. */
+  /** Returns an equal name, reusing that of the task's first action so both share one key. */
   Action.Name shared(Action.Name name) {
     return all.isEmpty() ? name : all.getFirst().name.sharedWith(name);
   }

@@ -121,8 +121,9 @@ final class Unfencing {
   }
 
   /**
-   * The history of a device shows its change until its restart, which follows the unfencing. So a
-   * live plan checks whether an unfencing device has unfenced the node with its current definition.
+   * Whether the node was unfenced with the device's current definition, or the device unfences
+   * nothing. The device's history cannot show that: it has the old definition until the device
+   * restarts, which happens after the unfencing.
    */
   private boolean isUpToDate(Resource device, Node node) {
     if (!actions.cluster.unfencingDevices().contains(device.id())) {

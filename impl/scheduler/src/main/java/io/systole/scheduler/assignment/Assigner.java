@@ -189,7 +189,8 @@ final class Assigner {
         connects
             ? assignment.conditions.connected(remote)
             : assignment.conditions.disconnected(remote);
-    // Each retry of the connection would pull resources back and stop them until its timeout.
+    // Assign nothing to a remote node that has not answered its last connection attempt. Each retry
+    // would pull resources back to it, and keep them stopped until the timeout.
     if (cluster.isForLivePlan() && remote.isSilent()) {
       assignment.conditions = assignment.conditions.disconnected(remote);
     }
@@ -295,7 +296,8 @@ final class Assigner {
     boolean uniqueInstance = parent != null && parent.isClone() && parent.unique();
     Node running =
         resource.status().running().isEmpty() ? null : AssignmentBuilder.current(resource);
-    // While a recovery is half done, the numbers of resources on the nodes mean little.
+    // During a recovery, the current node wins more ties: the resource counts of the nodes, which
+    // would decide otherwise, are only temporary then.
     boolean recovering = assignment.preferences.duties().bindAny();
     boolean stays =
         (recovering ? table.get(best.index()) >= 0 : !uniqueInstance && table.get(best.index()) > 0)

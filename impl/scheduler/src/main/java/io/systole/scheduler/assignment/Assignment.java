@@ -159,22 +159,19 @@ public final class Assignment {
     return conditions;
   }
 
-  /** The primitives that have a node, but start only after a recovery that has begun. */
+  /** The primitives that have a node, but whose start must wait until a begun recovery ends. */
   public ImmutableSet<Resource> withheld() {
     return withheld;
   }
 
-  /** How many primitives a node gets. */
   public int resourcesOn(Node node) {
     return resourcesOn[node.index()];
   }
 
-  /** Returns the remaining capacity of a node. */
   public ImmutableMap<String, Integer> left(Node node) {
     return capacity.left(node);
   }
 
-  /** Returns the utilization of a resource. */
   public ImmutableMap<String, Integer> needs(Resource resource) {
     return ImmutableMap.copyOf(capacity.needs(resource));
   }

@@ -151,7 +151,6 @@ final class AssignmentBuilder {
     }
   }
 
-  /** Whether a node may run resources at all. */
   boolean available(Node node) {
     return conditions.available(node);
   }

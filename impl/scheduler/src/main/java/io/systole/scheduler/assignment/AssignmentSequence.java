@@ -34,7 +34,8 @@ final class AssignmentSequence {
   }
 
   private int compare(Resource a, Resource b) {
-    // Owed resources first: the first plan found room for them, and their stop must not cost it.
+    // Resources that are owed a start come first. The plan that began their recovery found room for
+    // them, and other resources must not take that room while they are stopped.
     int byDuty = Boolean.compare(isOwed(b), isOwed(a));
     if (byDuty != 0) {
       return byDuty;

@@ -74,7 +74,7 @@ final class BundleAssigner {
     Resource instance = replica.instance();
     Resource content = bundle.content();
     if (instance != null && connection != null && content != null) {
-      // Assign the instance before its clone, which would search for a node needlessly.
+      // Mark the clone as being assigned, or it would search for this instance's node itself.
       Node node = assignment.cluster.node(connection.id());
       keepToReplica(instance, node);
       assignment.assigning[content.index()] = true;

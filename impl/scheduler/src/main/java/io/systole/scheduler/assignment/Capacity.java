@@ -38,7 +38,6 @@ final class Capacity {
     return cluster.isForLivePlan() && resource.isPrimitive() && !resource.status().managed();
   }
 
-  /** Whether utilization counts at all. */
   boolean counts() {
     return counts;
   }
@@ -55,7 +54,6 @@ final class Capacity {
     return read;
   }
 
-  /** Returns the remaining capacity of a node. */
   ImmutableMap<String, Integer> left(Node node) {
     return ImmutableMap.copyOf(free(node));
   }

@@ -37,7 +37,7 @@ final class ColocationEffect {
     }
   }
 
-  // The primary is a primitive
+  // Colocation with a primitive
 
   private void withPrimitive(Colocation colocation, Resource dependent, Resource primary) {
     if (assignment.provisional(primary)) {
@@ -140,7 +140,7 @@ final class ColocationEffect {
     }
   }
 
-  // The primary is a clone or bundle
+  // Colocation with a clone or bundle
 
   private static boolean hasRoles(Resource collective) {
     Resource content = collective.isBundle() ? collective.content() : collective;
@@ -193,7 +193,8 @@ final class ColocationEffect {
 
   private void interleaved(Colocation colocation, Resource dependent, Resource clone) {
     if (colocation.score() <= -Score.INFINITY && assignment.provisional(dependent)) {
-      // Avoid all instances, or each plan would move the dependent to the next instance's node.
+      // Keep the dependent away from all instances. If it avoided only one, each plan would move it
+      // to the node of the next instance.
       assignment.children(clone).forEach(instance -> apply(colocation, dependent, instance));
       return;
     }

@@ -22,8 +22,8 @@ final class ColocationScores {
   private static final double FULL = Score.INFINITY;
 
   /**
-   * The most colocations to follow for a resource whose primary has followed all of them already.
-   * Without this limit each member of a chain would walk to the chain's end.
+   * The most colocations to follow for a resource whose primary has already followed them all.
+   * Without this limit, each member of a long chain of colocations would walk to the chain's end.
    */
   private static final int NEAR = 200;
 
@@ -31,10 +31,10 @@ final class ColocationScores {
   private final Colocations colocations;
   private final boolean[] hearing;
 
-  /** Marks the resources whose preferences have reached a primary at full weight. */
+  /** Marks the dependents whose scores were already added to a primary's at full weight. */
   private final boolean[] represented;
 
-  /** The most colocations to follow in other cases. Branches that rejoin have 2^n paths. */
+  /** The step limit where {@code NEAR} does not apply. Colocations can form 2^n paths. */
   private final int far;
 
   ColocationScores(AssignmentBuilder assignment, Colocations colocations) {
@@ -50,7 +50,7 @@ final class ColocationScores {
                     .sum();
   }
 
-  /** Which way colocations are followed, and what is done with scores that fall below zero. */
+  /** Whether a search goes to primaries or to dependents, and how it treats negative scores. */
   record Mode(boolean primaries, boolean nonNegative, boolean active) {
     static final Mode DEPENDENTS = new Mode(false, false, false);
     static final Mode PRIMARIES = new Mode(true, false, false);
@@ -170,8 +170,8 @@ final class ColocationScores {
   private record Visit(Resource source, double factor, Iterator<Colocation> next) {}
 
   /**
-   * A group is represented by its first member; if {@code itself}, by its last member, which
-   * depends on all others.
+   * The resource whose scores stand for a group: its first member. If {@code itself} is true, it is
+   * the last member, which depends on all others.
    */
   private static Resource speaker(Resource source, boolean itself) {
     if (!source.isGroup() || source.children().isEmpty()) {
@@ -210,8 +210,9 @@ final class ColocationScores {
       }
       int wish = best(wishes, colocation, assignment.node(i));
       if (factor < 0 && wish < 0 && (!oneOnly || colocation.primary().stickiness() >= -wish)) {
-        // In a negative colocation, a node that the source avoids gains no score, unless the source
-        // has only one allowed node and the primary's stickiness does not outweigh the avoidance.
+        // In a negative colocation, a node does not gain score just because the source avoids it.
+        // The exception is a source with only one allowed node, if the score against this node is
+        // greater than the primary's stickiness.
         continue;
       }
       int sum = Score.add(weighted(wish, factor), table.get(i));

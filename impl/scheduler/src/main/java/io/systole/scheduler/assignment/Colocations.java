@@ -35,7 +35,7 @@ final class Colocations {
   private final Map<Resource, List<Colocation>> withThis = new LinkedHashMap<>();
   private final Map<Resource, Integer> firstUnmanaged = new LinkedHashMap<>();
 
-  /** The first primary decides the node, so a primary with only one allowed node comes first. */
+  /** The first colocation decides the node, so a primary with one allowed node sorts first. */
   private final Comparator<Colocation> byPrimary =
       importance(Colocation::primary)
           .thenComparing(c -> !decidesFirst(c))

@@ -23,14 +23,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Makes held-back nodes the last choice. The first assignment does not use them. Each service that
- * is then incomplete is admitted to these nodes, with all resources that mandatory constraints tie
- * to it. An admission is kept only if it lets more of a service run. An admitted resource still
- * prefers every other node: see {@link NodeOrder}.
+ * Makes nodes that are held back after repeated fencings the last choice. A first assignment does
+ * not use them. Each service that then runs only in part is admitted: it may use these nodes, and
+ * so may all resources that mandatory constraints tie to it. An admission is kept only if more of a
+ * service runs with it. An admitted resource still prefers every other node: see {@link NodeOrder}.
  */
 final class HeldNodes {
 
-  /** The most clones to test for whether they are needed. Each test costs one assignment. */
+  /** The most clones to test for needing a held-back node. Each test costs one assignment. */
   private static final int MAX_TESTED_CLONES = 32;
 
   private final ClusterState cluster;
@@ -38,7 +38,7 @@ final class HeldNodes {
   private final SetMultimap<Resource, Resource> ties = LinkedHashMultimap.create();
   private final Set<Resource> admitted = new LinkedHashSet<>();
 
-  /** For each incomplete service: how much of it runs without its admission. */
+  /** For each incomplete service: how much of it runs without the held-back nodes. */
   private final Map<Resource, Integer> without = new LinkedHashMap<>();
 
   private HeldNodes(ClusterState cluster, Preferences preferences) {
@@ -120,7 +120,7 @@ final class HeldNodes {
                 > without.getOrDefault(service, Integer.MAX_VALUE));
   }
 
-  /** Withdraws needless admissions of clones, since a clone fills every node open to it. */
+  /** Bans clones from held-back nodes again if possible: a clone fills every allowed node. */
   private void dismissClones() {
     Assignment all = assignment();
     List<Resource> clones =
@@ -140,7 +140,7 @@ final class HeldNodes {
     }
   }
 
-  /** Whether an admitted service is ordered after the clone. Assignments ignore orderings. */
+  /** Whether a service that may use held-back nodes needs the clone to start there first. */
   private boolean precedesIncomplete(Resource clone) {
     return preferences.orderings().stream()
         .anyMatch(ordering -> {
@@ -223,7 +223,10 @@ final class HeldNodes {
           .reduce(0, Integer::sum);
     }
 
-    /** An agent gives a promotion score only after its start, so a start is a gain already. */
+    /**
+     * Rates how far an assignment gets with the promotion. An instance on a held-back node counts
+     * as progress, since its agent can set a promotion score only after the start.
+     */
     private int promotion(Assignment assignment) {
       if (instances.stream().anyMatch(one -> assignment.nextRole(one) == Role.PROMOTED)) {
         return PROMOTED;

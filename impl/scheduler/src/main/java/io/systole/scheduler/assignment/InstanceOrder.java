@@ -27,8 +27,8 @@ final class InstanceOrder {
 
   void sort(Resource clone) {
     List<Resource> list = new ArrayList<>(assignment.children(clone));
-    // Orphans last: the end of a failure must not change which unmanaged instance counts for the
-    // limit.
+    // Sort orphans last. Otherwise the end of a failure could change which unmanaged instance
+    // counts towards clone-max.
     boolean live = assignment.cluster.isForLivePlan();
     list.sort(
         Comparator.<Resource, Boolean>comparing(one -> live && one.orphan())

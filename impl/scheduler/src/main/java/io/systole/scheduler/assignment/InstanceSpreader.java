@@ -40,7 +40,7 @@ final class InstanceSpreader {
     int share = available == 0 ? 1 : Math.max(1, total / available);
     List<Resource> instances = List.copyOf(assignment.children(clone));
     int given = 0;
-    // An unmanaged instance stays on its node even beyond the limit, so it counts first.
+    // Unmanaged instances stay even beyond clone-max, so their slots are reserved first.
     Set<Resource> untouchable = new LinkedHashSet<>();
     if (clone.isClone() && !clone.unique()) {
       instances.stream().filter(this::isUntouchable).forEach(untouchable::add);
@@ -72,7 +72,7 @@ final class InstanceSpreader {
     }
   }
 
-  /** Bans the other instances from an unmanaged instance's nodes. A failed one is assigned last. */
+  /** Reserves an unmanaged instance's nodes for it, since a failed instance is assigned last. */
   private void reserveNodes(Resource untouchable, List<Resource> instances) {
     for (Node node : untouchable.status().running()) {
       instances.stream()
@@ -103,8 +103,9 @@ final class InstanceSpreader {
   }
 
   /**
-   * Whether dependents can outweigh an instance's negative score. An inactive instance would then
-   * get the node, and each plan would restart the instance under another number.
+   * Whether the scores of the clone's dependents outweigh an instance's negative score on its node.
+   * The instance must then stay: an inactive instance would get the node instead, so each plan
+   * would restart the resource there under another instance number.
    */
   private boolean mayBeReplaced(Resource clone, Resource instance, Node node) {
     return assignment.cluster.isForLivePlan()
@@ -125,8 +126,8 @@ final class InstanceSpreader {
   }
 
   /**
-   * Tries to keep an instance on its current node. If another node is better, some instance of the
-   * clone will get that node anyway. So a slot is reserved there, and the attempt is repeated.
+   * Tries to keep an instance on its current node. If the instance gets a better node instead, that
+   * node is reserved for another instance of the clone, and the attempt is repeated.
    */
   private boolean stay(Resource clone, Resource instance, Node current, Limit limit) {
     int[] counts = assignment.instancesOn(clone);
@@ -201,8 +202,8 @@ final class InstanceSpreader {
   }
 
   /**
-   * Whether an unmanaged member holds a cloned group on another node. Members on two nodes would be
-   * read as two instances, and each plan would restart one instance.
+   * Whether a cloned group has an unmanaged member that runs on another node. If its members ran on
+   * two nodes, they would be read as two instances, and each plan would restart one of them.
    */
   private boolean isTiedElsewhere(Resource instance, Node node) {
     return instance.isGroup()

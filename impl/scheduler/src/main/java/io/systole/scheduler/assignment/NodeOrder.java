@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Sorts nodes, the best first. */
 final class NodeOrder {
 
-  /** Ranks each node that can run a resource before all nodes that are held back. */
+  /** A score bonus that ranks every usable ordinary node above all held-back nodes. */
   private static final int BEFORE_HELD = Score.INFINITY + 1;
 
   private final AssignmentBuilder assignment;
@@ -41,7 +41,7 @@ final class NodeOrder {
     Node best = null;
     int greatest = Integer.MIN_VALUE;
     for (int i = 0; i < scores.size(); i++) {
-      // Most nodes lose by their score alone.
+      // Skip the full comparison for nodes whose score is too low, which is most of them.
       if (scores.has(i) && scores.get(i) + BEFORE_HELD >= greatest) {
         Node node = assignment.node(i);
         if (best == null || compare(scores, active, node, best) < 0) {
@@ -60,7 +60,8 @@ final class NodeOrder {
     }
     if (!minimal) {
       if (balanced) {
-        // Keep the current node. The resource order depends on placement, so plans would swap them.
+        // Prefer the current node. The order in which resources are assigned depends on where they
+        // run, so successive plans would otherwise swap their nodes.
         if (assignment.cluster.isForLivePlan() && (a == active) != (b == active)) {
           return a == active ? -1 : 1;
         }

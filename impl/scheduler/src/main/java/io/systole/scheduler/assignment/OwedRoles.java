@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Keeps the assignment to the goals of begun recoveries. A recovery's steps change stickiness and
- * colocations, so a halfway state may allow more or less than the first plan did.
+ * Keeps the nodes and roles that the first plan of an unfinished recovery has chosen. The
+ * recovery's steps change stickiness and colocation scores, so a fresh assignment could differ.
  *
  * <p>Spec: {@code Owed} of Duties.
  */
@@ -29,7 +29,7 @@ final class OwedRoles {
   /** The families in which a resource has got another node or role than the owed one. */
   private final Set<Resource> diverted = new LinkedHashSet<>();
 
-  /** The families in which a goal node was kept allowed despite a mandatory colocation. */
+  /** The families in which a recovery's node stayed allowed despite a mandatory colocation. */
   private final Set<Resource> enforced = new LinkedHashSet<>();
 
   OwedRoles(AssignmentBuilder assignment) {
@@ -43,8 +43,8 @@ final class OwedRoles {
   }
 
   /**
-   * Keeps the goal node allowed, since the first plan has already weighed the colocations.
-   * Colocations ban a goal node only in a diverted family.
+   * Allows the node that a recovery's first plan has chosen, since that plan has weighed the
+   * colocations already. A colocation can still ban the node if the family is in {@code diverted}.
    */
   void keepOpen(Resource primitive, Node goal) {
     boolean onCourse = duties.bind(primitive) && !diverted.contains(duties.family(primitive));
@@ -65,10 +65,10 @@ final class OwedRoles {
   }
 
   void notePlace(Resource primitive) {
-    // A resource whose copies cannot stop has no goal, so it never counts as diverted.
+    // A resource that stays on several nodes has no goal node from which it could deviate.
     boolean staysOnSeveral =
         primitive.status().running().size() > 1 && !duties.owes(primitive, Duty.Kind.STOP);
-    // A start that is not owed is withheld, so it takes no node from the others.
+    // An inactive resource without a goal node is not started, so it displaces no other.
     boolean isIdle = primitive.status().running().isEmpty() && duties.goal(primitive).isEmpty();
     if (duties.bind(primitive)
         && !staysOnSeveral
@@ -91,7 +91,7 @@ final class OwedRoles {
     }
   }
 
-  /** Postpones the starts and promotions that a recovery does not owe until its review. */
+  /** Postpones starts and promotions that are not part of a recovery until it has ended. */
   void limit() {
     if (!duties.bindAny()) {
       return;

@@ -24,7 +24,7 @@ public record Promotion(Cause cause, int score, String colocation) {
     /** The node has {@code promoted-node-max} promoted instances, or can take none. */
     NODE,
     FROZEN,
-    /** A recovery that has begun does not owe the promotion, and has to end first. */
+    /** The promotion is not part of an unfinished recovery, and must wait for its end. */
     RECOVERY
   }
 }

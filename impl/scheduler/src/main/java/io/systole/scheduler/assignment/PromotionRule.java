@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Chooses which instances of a promotable clone are promoted. */
 final class PromotionRule {
 
-  /** The promotion score of a hold: above agents' scores, below those of a move or a ban. */
+  /** The score that keeps an instance promoted: above agents' scores, below a move or ban. */
   private static final int HELD_SCORE = 100_000;
 
   private final AssignmentBuilder assignment;
@@ -69,8 +69,8 @@ final class PromotionRule {
   }
 
   /**
-   * Whether the instance was found promoted and its agent has set no score since. If too many
-   * instances are promoted, an instance without a score is trusted least and gets no hold.
+   * Whether an instance that was found promoted stays so, because its agent has set no score since.
+   * False if too many instances are promoted: an instance without a score is then trusted least.
    */
   private boolean isHeld(Resource instance, Node node) {
     if (!hasHold(instance, node) || givenScore(instance, node).isPresent()) {
@@ -151,7 +151,7 @@ final class PromotionRule {
     return (!knownSomewhere || knownHere) && tolerated;
   }
 
-  /** Whether the node's score applies: to the instance active there, or to all if none is. */
+  /** Whether a node's promotion score counts for this instance: it runs there, or none does. */
   private boolean anonymousApplies(Resource resource, Node node) {
     Resource top = resource.top();
     boolean known = false;
@@ -176,7 +176,6 @@ final class PromotionRule {
 
   // After the instances are assigned
 
-  /** Gives the instances their roles. */
   void promote(Resource clone) {
     for (Resource instance : assignment.children(clone)) {
       if (assignment.state(instance, true) == Role.STARTED) {
@@ -278,7 +277,7 @@ final class PromotionRule {
       case STARTED, UNKNOWN -> assignment.priority[index] = score(instance, node).orElse(-1);
       case UNPROMOTED, STOPPED -> assignment.priority[index] = -Score.INFINITY;
       case PROMOTED -> {
-        // The instance keeps its role.
+        // No rating is needed: the instance stays promoted.
       }
     }
     addLocations(instance, node);
@@ -347,7 +346,7 @@ final class PromotionRule {
     return host != null && host.held() && assignment.managed(instance);
   }
 
-  /** Whether a dependent of the promoted role can run only on nodes that are held back. */
+  /** Whether a resource that must run with the promoted role needs a held-back node. */
   private boolean needsHeldNode(Colocation colocation) {
     Scores table = assignment.scores(colocation.dependent());
     return colocation.primaryRole() == Role.PROMOTED
@@ -384,8 +383,9 @@ final class PromotionRule {
   }
 
   /**
-   * Whether a part may be promoted on its node. In a cloned group this must hold for all members. A
-   * group that an earlier plan has chosen does not need the members whose stops that plan owes.
+   * Whether an instance or member may be promoted on its node. In a cloned group this must hold for
+   * all members. But if a recovery's first plan has chosen the group for promotion, the members
+   * that this recovery stops are ignored.
    */
   private boolean mayBePromoted(Resource clone, Resource part, int[] perNode) {
     for (Resource child : part.children()) {

@@ -41,7 +41,7 @@ final class ScoreLog {
             .map(node -> new ScoreLine(step, resource.id(), node.name(), kept.get(node.index()))));
   }
 
-  /** Ends the logging for a cloned group's member without a node. A retry adds nothing new. */
+  /** Stops logging a cloned group's member that got no node: a retry repeats its scores. */
   void close(Resource member) {
     closed.set(member.index());
   }

@@ -17,7 +17,6 @@ final class BriefText {
 
   private final Map<String, Count> byAgent = new TreeMap<>();
 
-  /** Counts the primitives among some resources. */
   BriefText(List<Resource> resources) {
     for (Resource resource : resources) {
       if (resource.isPrimitive()) {

@@ -52,7 +52,6 @@ public final class ClusterDisplay {
         StatusSource.ofFile(ZoneOffset.UTC));
   }
 
-  /** Writes the status as text for people. */
   public void write(Outline out) {
     writeSections(out, new SummarySection(view, request.sections(), source).write(out));
   }
@@ -98,7 +97,6 @@ public final class ClusterDisplay {
     return new HistorySection(view, request.sections(), source.moments());
   }
 
-  /** The status as XML, for programs. */
   public ImmutableList<Element> xml() {
     ImmutableList.Builder<Element> parts = ImmutableList.builder();
     new SummarySection(view, request.sections(), source).xml().ifPresent(parts::add);

@@ -58,7 +58,6 @@ final class FencingSection {
     return one.attribute(attribute, "").equals(other.attribute(attribute, ""));
   }
 
-  /** Writes the operations that failed. */
   boolean writeFailed(Outline out, boolean apart) {
     if (!sections.contains(Section.FENCING_FAILED)) {
       return false;

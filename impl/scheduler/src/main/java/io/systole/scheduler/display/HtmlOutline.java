@@ -48,7 +48,6 @@ public final class HtmlOutline implements Outline {
   @Override
   public void blank() {}
 
-  /** Escapes text for HTML. */
   public static String escaped(String text) {
     return HtmlEscapers.htmlEscaper().escape(text);
   }

@@ -5,7 +5,6 @@ import java.util.Collection;
 /** Receives nested lists with headers. Each implementation writes one output format. */
 public interface Outline {
 
-  /** Begins a list. */
   void begin(String header);
 
   /** Begins a list without a header, nested under the last item. */

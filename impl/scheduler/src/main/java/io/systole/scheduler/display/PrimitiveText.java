@@ -19,7 +19,6 @@ final class PrimitiveText {
     this.view = view;
   }
 
-  /** Formats a primitive with its own name and its node. */
   String line(Resource resource) {
     return line(ResourceDisplay.name(resource), resource, node(resource), false);
   }

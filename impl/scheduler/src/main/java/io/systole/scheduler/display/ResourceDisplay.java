@@ -98,7 +98,6 @@ final class ResourceDisplay {
     return greatest;
   }
 
-  /** All primitives in a resource. */
   static List<Resource> primitives(Resource resource) {
     List<Resource> found = new ArrayList<>();
     gather(resource, found);

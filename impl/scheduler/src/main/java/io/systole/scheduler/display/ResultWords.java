@@ -13,7 +13,6 @@ public final class ResultWords {
 
   private ResultWords() {}
 
-  /** Describes an agent's exit code. */
   public static String ofExit(int code) {
     return switch (code) {
       case OcfResult.OK -> "OK";

@@ -71,7 +71,6 @@ record View(
         : Optional.empty();
   }
 
-  /** Returns the description of a resource, if descriptions are requested. */
   Optional<String> description(Resource resource) {
     return has(Detail.DESCRIPTION) || has(Detail.FULL)
         ? resource.xml().attribute("description")

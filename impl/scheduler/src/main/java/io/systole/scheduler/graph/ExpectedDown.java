@@ -62,7 +62,6 @@ final class ExpectedDown {
     return ordered.runnable(action) && !ordered.optional(action);
   }
 
-  /** The {@code downed} element of the graph for these node ids. */
   static Element element(ImmutableList<String> ids) {
     Element.Builder downed = Element.builder("downed");
     ids.forEach(id -> downed.child(Element.of("node", "id", id)));

@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Finds live migrations that wait for themselves: a dependency of the resource has to restart after
- * the resource has left, and before the resource may arrive.
+ * Finds live migrations that are in a cycle of waits. For example, a dependency of the resource
+ * must restart after the resource has left its source, and before it may arrive on its target.
  */
 public final class MigrationCycles {
   private MigrationCycles() {}

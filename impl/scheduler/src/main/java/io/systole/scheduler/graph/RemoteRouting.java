@@ -39,7 +39,8 @@ final class RemoteRouting {
    * Actions that take resources down run before the connection moves. All others run afterwards.
    */
   private boolean goesBeforeMove(Action action, Resource connection) {
-    // Pacemaker's graph has the old host, although the arrival waits for the new connection.
+    // migrate_from waits for the new connection, so it is routed through the new host. Pacemaker's
+    // graph names the old host.
     if (action.is(Task.MIGRATE_FROM) && ordered.actions().cluster().isForLivePlan()) {
       return false;
     }

@@ -38,7 +38,7 @@ public final class ClusterHealth {
     this(cluster, (_, _) -> false);
   }
 
-  /** The health after a loss of instances that the CIB does not show yet. */
+  /** @param lost which instances count as lost on a node, although the CIB shows no loss yet */
   public ClusterHealth(ClusterState cluster, BiPredicate<Resource, Node> lost) {
     this.lost = lost;
     this.cluster = cluster;
@@ -212,7 +212,7 @@ public final class ClusterHealth {
             .isPresent();
   }
 
-  /** Whether a failed connection is starting again. The pending start hides the node's silence. */
+  /** Whether a failed connection is starting again, which hides that its node is not reached. */
   private boolean isReconnecting(Node node) {
     Resource connection = node.connection();
     return connection != null

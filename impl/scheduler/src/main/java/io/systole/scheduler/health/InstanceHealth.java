@@ -34,12 +34,10 @@ public record InstanceHealth(
   /** An active instance. */
   public record Instance(String node, boolean promoted, Condition condition) {}
 
-  /** How many instances work. */
   public int working() {
     return (int) instances.stream().filter(one -> one.condition == Condition.WORKS).count();
   }
 
-  /** How many promoted instances work. */
   public int promoted() {
     return (int)
         instances.stream().filter(one -> one.promoted && one.condition == Condition.WORKS).count();

@@ -53,9 +53,9 @@ final class WantedInstances {
   }
 
   /**
-   * The wanted number of instances. For a clone this is {@code clone-max}, as far as the nodes
-   * outside standby have room. Without that option only the nodes that the constraints allow count,
-   * but a promotable clone wants at least one unpromoted instance.
+   * The wanted number of instances. For a clone this is {@code clone-max}, but no more than fit on
+   * the nodes that are not in standby. If {@code clone-max} is not set, only nodes that the
+   * constraints allow are counted; a promotable clone then still wants one unpromoted instance.
    */
   int count(Resource primitive) {
     Resource clone = primitive.top();
@@ -102,7 +102,7 @@ final class WantedInstances {
         .filter(one -> one.mandatory() && one.dependentRole() != Role.PROMOTED);
   }
 
-  /** The most nodes on which the primaries of a resource can run. */
+  /** On how many nodes a resource can run at most, given its mandatory colocations. */
   private long mostNodes(Resource dependent) {
     return mandatory(dependent)
         .filter(one -> one.score() > 0 && one.byName())
@@ -132,7 +132,7 @@ final class WantedInstances {
                 .anyMatch(part -> part.status().running().contains(node)));
   }
 
-  /** Whether constraints allow the node. Manual bans are ignored: their instances are missing. */
+  /** Whether constraints allow the node. Ignores manual bans, so they show as lost instances. */
   private boolean allows(Resource service, Node node) {
     DiscoveryTable discovery = preferences.get().discovery();
     if (discovery.isExclusive(service)

@@ -14,8 +14,9 @@ import java.util.Set;
 
 /**
  * Breaks cycles around an action that gives access to a node: the start of its connection, or its
- * unfencing. Two kinds of waits are only precautions: for a probe on that node, and of the stop of
- * a resource that moves there. Inputs of the access skip them, as for an unreachable node.
+ * unfencing. Two kinds of waits are only precautions: an action waits for a probe on that node, or
+ * the stop of a resource that moves there waits for the access. These waits are dropped if the
+ * access itself depends on them, as if the node were unreachable.
  */
 final class AccessCycles {
 
@@ -28,7 +29,7 @@ final class AccessCycles {
     this.inputs = inputs;
   }
 
-  /** The links to drop. */
+  /** Returns the links that must be dropped to break the cycles. */
   Set<Link> find() {
     ActionTable table = ordered.actions().table();
     for (Node node : ordered.actions().cluster().nodes()) {
@@ -44,7 +45,7 @@ final class AccessCycles {
     return dropped;
   }
 
-  /** Walks back through all inputs of the access, and drops the links that are precautions. */
+  /** Drops the precautionary links among all links for which {@code access} waits. */
   private void free(Action access, Node node) {
     if (!inputs.inGraph(access)) {
       return;
@@ -72,7 +73,7 @@ final class AccessCycles {
     if (first == access) {
       return Inputs.isMerelyOrdered(link) && link.then().is(Task.STOP);
     }
-    // A cluster node is reachable, so a start keeps waiting for the probe there.
+    // Keep a start's wait for a probe on a cluster node, since that node is reachable.
     return first.is(Task.MONITOR)
         && first.interval() == 0
         && first.node() == node

@@ -183,7 +183,7 @@ final class ActionGraph {
     return true;
   }
 
-  /** A known link is among the first few links of one of its ends, or else in {@code pairs}. */
+  /** Whether a link is new. Only links beyond the first few of both ends are in {@code pairs}. */
   private boolean isNew(Action first, Action then, int relations) {
     List<Link> out = after(first);
     List<Link> in = before(then);

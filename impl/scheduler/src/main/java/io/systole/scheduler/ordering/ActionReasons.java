@@ -33,7 +33,7 @@ final class ActionReasons {
     }
   }
 
-  /** Notes why an action is about to lose those of its flags that are not in {@code rest}. */
+  /** Records {@code cause} for each flag that the action has and {@code rest} lacks. */
   void recordCleared(Action action, int rest, Action cause) {
     for (int flag : EXPLAINED) {
       if (flags.has(action, flag) && (rest & flag) == 0) {
@@ -43,7 +43,7 @@ final class ActionReasons {
   }
 
   private void note(Action action, int flag, Action cause) {
-    // Every move is required, so "cannot migrate" is the more useful reason.
+    // The first reason stays, unless the new one explains why a move cannot be a migration.
     boolean tellsMore = flag == Flags.MIGRATABLE || of(action) == ActionReason.Simple.NONE;
     // A cause within the same resource, such as a start that requires the stop, explains nothing.
     boolean ownDoing = cause.resource() != null && cause.resource() == action.resource();

@@ -25,13 +25,13 @@ final class BlockedCloneStarts {
 
   private final ActionGraph graph;
 
-  /** By the index of an outermost resource: a part of it should start and cannot. */
+  /** Marks the outermost resources, by index, of which a part should start and cannot. */
   private final BitSet stuck = new BitSet();
 
-  /** By the index of an outermost resource: a part of it changes its state. */
+  /** Marks the outermost resources, by index, of which a part changes its state. */
   private final BitSet changing = new BitSet();
 
-  /** By the index of an outermost resource: a part of it stops. */
+  /** Marks the outermost resources, by index, of which a part stops. */
   private final BitSet stopping = new BitSet();
 
   BlockedCloneStarts(ActionGraph propagated) {
@@ -44,7 +44,7 @@ final class BlockedCloneStarts {
     return !stuck.isEmpty() && orderings.stream().anyMatch(this::restarts);
   }
 
-  /** Returns the orderings, where those that cause needless restarts only order and block. */
+  /** Removes {@code FIRST_IMPLIES_THEN} from the orderings that cause needless restarts. */
   List<Ordering> weaken(List<Ordering> orderings) {
     return orderings.stream()
         .map(ordering ->
@@ -85,7 +85,7 @@ final class BlockedCloneStarts {
         && !Interleaving.pairsStarts(first, then);
   }
 
-  /** If a start is unrunnable, the ordering must stay, since it stops the dependent resource. */
+  /** Whether this end is a runnable start. If not, the ordering must still stop the dependent. */
   private boolean canStart(Resource resource, Ordering.End end) {
     Action start = end.task() == Task.START ? graph.first(resource, Task.START, null) : null;
     return start != null && graph.flags.has(start, Flags.RUNNABLE);

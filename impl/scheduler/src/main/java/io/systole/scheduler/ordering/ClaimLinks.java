@@ -48,7 +48,7 @@ final class ClaimLinks {
       probesOfAccess(node).forEach(probe -> freeFromRestart(probe, node));
 
       agenda.holdActivations(answers, rivals(one.claim()));
-      // Only the probe's result shows which resources must stop before the guest's machine.
+      // The connection and machine stop after the probes, which show what must stop first.
       agenda.hold(answers, accessTo(node).filter(action -> agenda.isOrder(action, Task.STOP)));
       Stream.concat(answers.stream(), accessTo(node).filter(Action::isProbe))
           .forEach(probe -> confirming.put(agenda.subjects.named(name).getFirst(), probe));
@@ -80,7 +80,7 @@ final class ClaimLinks {
     return Stream.concat(agenda.of(claim.resource()), promotions);
   }
 
-  /** A claim in a guest that no planned stop ends lasts until the guest's machine has stopped. */
+  /** Makes activations wait for a guest's machine to stop, if only that ends a claim there. */
   private void awaitMachine(Claim claim) {
     Node guest = agenda.cluster.node(claim.node().value());
     if (guest != null
@@ -91,7 +91,10 @@ final class ClaimLinks {
     }
   }
 
-  /** A start does not end the promoted role, so the next plan has to probe that instance. */
+  /**
+   * Delays promotions while a start runs on a node with a claim on the promoted role. The start
+   * does not end that role, so the next plan has to probe the instance there.
+   */
   private void awaitNeedlessStart(Claim claim) {
     for (LedgerEntry start : agenda.underWay.entriesOf(claim.resource())) {
       if (claim.role() == Claim.Role.PROMOTED
@@ -105,7 +108,7 @@ final class ClaimLinks {
     }
   }
 
-  /** A guest is probed after the migration of its machine. */
+  /** Whether no plan can probe a claim. A guest can still be probed after it has migrated. */
   private boolean cannotBeProbed(OpenClaims.Open open) {
     Node node = agenda.subjects.node(open.claim().node());
     boolean later =
@@ -134,7 +137,7 @@ final class ClaimLinks {
         : probes;
   }
 
-  /** The connection to a guest that runs can be probed before its machine moves. */
+  /** Lets the probe of a running guest's connection skip the wait for its machine's start. */
   private void freeFromRestart(Action probe, Node guest) {
     guest
         .machine()

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A change of the configuration clears failures, which erases the reason for a recovery and may
- * free a node. So the clean-up comes after the stops of the resource, and before its activations.
+ * Orders the clearing of a fail count after the resource's stops, and before its activations. A
+ * change of the configuration causes such a clean-up. It erases the reason for a recovery, and may
+ * allow the resource on the node again.
  */
 record Cleanups(LiveActions agenda, DutyRecorder duties) {
   void order() {
@@ -30,11 +31,12 @@ record Cleanups(LiveActions agenda, DutyRecorder duties) {
             .filter(one -> one.resource() == null || agenda.isOrder(one))
             .distinct()
             .toList();
-    // A deleted resource's clean-up is ordered before its stop, but may need a new connection.
+    // Drop the opposite ordering that a deleted resource has: its clean-up may need a new
+    // connection, so its stop cannot wait for it.
     exits.forEach(one -> agenda.free(one, cleanup::equals));
     exits.forEach(one -> agenda.hold(List.of(one), Stream.of(cleanup)));
     agenda.holdActivations(List.of(cleanup), agenda.of(resource.nameOnNodes()));
-    // Only the history of an active resource shows the change.
+    // Store the clean-up as a duty: after the stop, no history shows the changed definition.
     boolean owed = !exits.isEmpty() || agenda.duties().owesCleanup(resource, node);
     if (owed && NodeName.isValid(node.name())) {
       duties.oweUntil(

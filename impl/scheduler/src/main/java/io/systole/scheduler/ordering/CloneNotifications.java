@@ -42,7 +42,7 @@ final class CloneNotifications {
   private final Resource clone;
   private final List<Action> planned;
 
-  /** The ends of the notification rounds that earlier plans have begun. */
+  /** The actions that mark the ends of the notification rounds from earlier plans. */
   private final List<Action> earlier = new ArrayList<>();
 
   CloneNotifications(Shared shared, Resource clone) {
@@ -80,8 +80,9 @@ final class CloneNotifications {
   }
 
   /**
-   * A node that has returned from a fencing looks like a node that was cleaned up. If its instance
-   * was lost, the other instances must be notified first. So the DC plans again after these probes.
+   * The probes that show whether an instance was lost during a notification round, since a node
+   * that is back from a fencing looks like a cleaned-up node. The DC plans again after them,
+   * because the other instances must first be notified of such a loss.
    */
   private List<Action> decidingProbes() {
     return NotificationRound.TASKS.stream()
@@ -95,7 +96,7 @@ final class CloneNotifications {
         .toList();
   }
 
-  /** The planned operations of a task, and their notifications. */
+  /** The clone's planned operations for this task, and the notifications about them. */
   private List<Action> orders(Task task) {
     return planned.stream()
         .filter(one ->
@@ -112,7 +113,7 @@ final class CloneNotifications {
     return action.is(Task.NOTIFY) && agenda.meta(action, "notify_type").equals(type);
   }
 
-  /** A fencing erases the history from which its notifications are planned, so they are duties. */
+  /** Stores the notifications about fenced instances as duties: fencing erases histories. */
   private void oweForFencings(Task task) {
     Map<Place, String> fenced = new LinkedHashMap<>(shared.rounds.fenced(clone, task));
     planned.stream()
@@ -137,14 +138,14 @@ final class CloneNotifications {
     if (!announcements.isEmpty()) {
       unlisted.keySet().stream()
           .map(this::node)
-          // The fencing of a guest is the stop of its machine, which may wait for this clone.
+          // Do not wait for a guest's fencing: its machine's stop may wait for this clone.
           .filter(node -> !node.isGuest())
           .distinct()
           .forEach(node -> agenda.order(planAfterFencing(node, task), announcements.stream()));
     }
   }
 
-  /** Only the plan after this fencing lists the node's instance, so it sends the notifications. */
+  /** Plans again after a node's fencing, since only the next plan can announce its instance. */
   private Action planAfterFencing(Node node, Task task) {
     return agenda.ledger.replan(
         new NodeName(node.name()),
@@ -152,7 +153,7 @@ final class CloneNotifications {
         agenda.on(node).filter(Action::isFencing).toList());
   }
 
-  /** Whether an instance may be active that only a later plan can notify. */
+  /** Whether to postpone notifications, as only a later plan can reach some active instance. */
   private boolean hasToWait() {
     List<Place> unseen = unseen();
     planned.stream()
@@ -163,7 +164,7 @@ final class CloneNotifications {
         || (clone.primitives().anyMatch(this::isUntouchable) && orders(Task.START).isEmpty());
   }
 
-  /** The instances with a claim that only a probe can show, as after a refresh. */
+  /** The instances that have a claim but are not shown as active, as after a refresh. */
   private List<Place> unseen() {
     return claimed()
         .filter(place -> !agenda.subjects.runs(place.name(), node(place)))
@@ -171,7 +172,7 @@ final class CloneNotifications {
         .toList();
   }
 
-  /** A remote node only seems lost after a refresh of its connection or machine. */
+  /** The probes that show whether a remote node is lost, or only seems so after a refresh. */
   private Stream<Action> probesOfLostNodes() {
     return claimed()
         .map(this::node)
@@ -237,7 +238,7 @@ final class CloneNotifications {
         .findFirst();
   }
 
-  /** The ledger keeps the entries of the plan's round until its end. */
+  /** Makes the ledger keep the entries of a notification round until that round has ended. */
   private void keep(List<LedgerEntry> begun, List<Action> orders, Optional<Action> end) {
     if (end.isEmpty() || orders.isEmpty()) {
       agenda.ledger.keep(begun, notifications(orders, "pre").toList());
@@ -253,7 +254,7 @@ final class CloneNotifications {
       Map<Place, String> announced = round.announced(name -> agenda.meta(order, name));
       Place place = Place.of(order);
       if (isOfType(order, "pre")) {
-        // Instances that start together receive no pre-notification.
+        // Skip a repeated pre-notification, and that for an instance started in the same round.
         if ((round.task() == Task.START && reached.containsKey(place))
             || round.hasAnnounced(announced.keySet(), place)) {
           agenda.skip(order);
@@ -278,11 +279,11 @@ final class CloneNotifications {
     agenda.order(end, release);
     agenda.order(reconnections().stream(), release);
 
-    // The entries may be the only record of an instance that was fenced.
+    // Store the duties first: the dropped entries may be the only record of a fenced instance.
     shared.duties.storeBefore(release);
     awaitAll(round.entries(), end);
     earlier.add(end);
-    // A probe may find a further instance to notify, or that one was lost.
+    // Wait for the probes: they may find another instance to notify, or that one was lost.
     for (Action probe :
         Stream.concat(planned.stream(), probesOfLostNodes())
             .filter(agenda::isFirstProbe)
@@ -298,8 +299,9 @@ final class CloneNotifications {
   }
 
   /**
-   * Adds post-notifications for the active instances, unless they are notified or should have
-   * stopped. An unmanaged or stopping instance is notified only if the round has already called it.
+   * Adds the missing post-notifications for active instances, except those that this notification
+   * round should have stopped. An unmanaged or stopping instance gets one only if it has received a
+   * call in this notification round.
    */
   private List<Action> owed(NotificationRound round, Map<Place, String> reached) {
     Set<LedgerEntry> sent = round.notifications("post").collect(toImmutableSet());
@@ -329,7 +331,7 @@ final class CloneNotifications {
     return all;
   }
 
-  /** An instance on a remote node without a connection can be notified only after these starts. */
+  /** The starts of the connections that are needed to notify instances on remote nodes. */
   private List<Action> reconnections() {
     return clone
         .primitives()

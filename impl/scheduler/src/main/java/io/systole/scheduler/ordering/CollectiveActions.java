@@ -35,16 +35,14 @@ final class CollectiveActions {
     }
   }
 
-  /**
-   * The members' actions for one action of a collective. Primitives are counted, groups are listed.
-   */
+  /** The parts' actions for one action of a collective: tallies of primitives, a list of groups. */
   private record Parts(Tally anywhere, Map<Node, Tally> byNode, List<Action> groups) {}
 
   CollectiveActions(ActionGraph graph) {
     this.graph = graph;
   }
 
-  /** An action's flags as orderings see them from a node. */
+  /** An action's effective flags, for an ordering whose other action is on {@code node}. */
   int flagsFor(Action action, @Nullable Node node) {
     Resource resource = action.resource();
     if (resource == null) {
@@ -99,7 +97,7 @@ final class CollectiveActions {
       flags &= ~Flags.OPTIONAL;
       graph.flags.clear(action, Flags.OPTIONAL);
     }
-    // Stops that a recovery has already made count as runnable.
+    // The clone's stop can also complete if a recovery has stopped its instances already.
     boolean possible =
         instances.anyPossible()
             || (action.is(Task.STOPPED) && graph.actions.preferences().duties().stops(clone));
@@ -112,7 +110,7 @@ final class CollectiveActions {
     return flags;
   }
 
-  /** In Pacemaker's graph, dependents start beside containers in which nothing runs. */
+  /** Whether nothing will run in a bundle's containers. Pacemaker starts dependents anyway. */
   private boolean staysEmpty(Resource collective) {
     Resource content = collective.isBundle() ? collective.content() : null;
     return content != null

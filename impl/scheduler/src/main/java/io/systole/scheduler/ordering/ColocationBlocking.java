@@ -76,7 +76,7 @@ final class ColocationBlocking {
     for (Action action : graph.of(resource)) {
       if (action.is(task) && graph.reasons.block(action, new ActionReason.Colocated(primary))) {
         blockDependents(action);
-        // Visit at once, so that parts that lose their flags by this are not blocked a second time.
+        // Propagate at once. The parts that become unrunnable by this are then not blocked again.
         propagation.visit(action);
         propagation.enqueueAround(action);
       }
@@ -87,7 +87,7 @@ final class ColocationBlocking {
         .forEach(child -> block(child, task, primary));
   }
 
-  /** Undoes a resource's assignment: requires its stops, and blocks its starts and monitors. */
+  /** Keeps an assigned resource from running: requires its stops, blocks starts and monitors. */
   void withdraw(Resource resource) {
     if (!resource.isPrimitive()) {
       resource.children().forEach(this::withdraw);

@@ -37,7 +37,11 @@ record ConnectingNodeProbes(LiveActions agenda) {
     }
   }
 
-  /** A silent node counts as empty if its start is retried for ever, or the wait would not end. */
+  /**
+   * Whether no resource is expected on a remote node. That holds after its fencing. It also holds
+   * if the failed start of its connection is retried for ever, or the wait for its probes would
+   * never end.
+   */
   private boolean isEmpty(Node remote, Resource connection) {
     return remote.remoteWasFenced()
         || (remote.isSilent()

@@ -47,7 +47,7 @@ final class DutyRecorder {
     this.agenda = agenda;
   }
 
-  /** Owes the duties until the given actions are done. The ledger's entries then show the rest. */
+  /** Stores duties until the actions are done. Later plans then rely on the ledger's entries. */
   Action oweUntil(List<Duty> duties, List<Action> orderings) {
     Action point = agenda.ledger.discharge(duties, orderings);
     groundless.addAll(duties);
@@ -116,7 +116,7 @@ final class DutyRecorder {
     }
   }
 
-  /** A primary's duty ends with its demotion, since its node may leave before the plan ends. */
+  /** Stores the duties of primaries. Each ends at its demotion, as the node may then leave. */
   private void addForPrimaries() {
     Map<String, Duty> lasting = new LinkedHashMap<>();
     for (Duty duty : agenda.dutiesOfPrimaries()) {
@@ -137,7 +137,7 @@ final class DutyRecorder {
     postpone(List.copyOf(lasting.values()));
   }
 
-  /** Plans again after the probe of a former primary: even an expected result decides on a hold. */
+  /** Plans again after a former primary's probe: any result decides whether it has failed. */
   private void awaitProbe(Duty primary) {
     Node node = agenda.cluster.node(primary.node().value());
     if (primary.task() != Duty.Kind.RESIGN || node == null) {
@@ -176,14 +176,14 @@ final class DutyRecorder {
         .toList();
   }
 
-  /** The steps of an ordered clone keep their order, also if its instances get other numbers. */
+  /** Keeps the stored order of an ordered clone's steps, even if instances are renumbered. */
   private Comparator<Action> inOrder() {
     return Comparator.<Action>comparingInt(
             action -> agenda.duties().place(duty(action).orElseThrow()))
         .thenComparingInt(action -> requireNonNull(action.resource()).instance());
   }
 
-  /** A review must not interrupt a plan's fencings, notifications, reloads and first monitors. */
+  /** Whether an action must end before the review: a fencing, notification, reload or monitor. */
   private boolean completesSteps(Action action) {
     return action.isFencing()
         || (agenda.isOrder(action)
@@ -207,7 +207,7 @@ final class DutyRecorder {
         && !requireNonNull(guest.connection()).status().failed();
   }
 
-  /** The guests that the plan ends. An empty guest has no fencing action, only a machine stop. */
+  /** The guests that the plan fences. For an empty guest, it only stops the machine. */
   private Stream<Node> endedGuests() {
     ImmutableSet<Resource> stopped =
         agenda.all(one -> one.is(Task.STOP) && agenda.isOrder(one)).stream()
@@ -223,8 +223,9 @@ final class DutyRecorder {
   }
 
   /**
-   * The duties to fence a guest, which end with any later call of its machine, or with a sound
-   * connection. A guest may only seem lost, since a clean-up has hidden the connection to its host.
+   * The duties to fence a guest. Any later operation on its machine, or a working connection, ends
+   * them. There are none if the guest only seems lost, because a clean-up has hidden the connection
+   * to its host.
    */
   private static Stream<Duty> ofGuest(Node guest) {
     return guest.machine().stream()
@@ -248,8 +249,8 @@ final class DutyRecorder {
   }
 
   /**
-   * Requests a review: a fresh plan for unforeseen or postponed work. No review follows a review,
-   * so a cluster whose plans never become empty is not restarted without a pause.
+   * Requests a review: one more plan after this one, for unforeseen or postponed work. A review
+   * requests no further review, so plans that never become empty do not run without a pause.
    */
   private void askForReview(Duty any, List<Action> last) {
     Duty review = new Duty(any.resource(), any.node(), Duty.Kind.REVIEW, "", "");
@@ -262,8 +263,8 @@ final class DutyRecorder {
   }
 
   /**
-   * A family that owes a review of its own gets a fresh plan after its last step. The duties of one
-   * family have the same grounds.
+   * Plans again after the last step of each family that has its own review duty. The duties of one
+   * family are recognized by their equal {@code grounds}.
    *
    * @param actions the planned actions, by the ids of their duties
    */

@@ -11,7 +11,6 @@ package io.systole.scheduler.ordering;
  */
 public record Effort(long actions, long links, long followed, long walked) {
 
-  /** All steps together. */
   public long steps() {
     return links + followed + walked;
   }

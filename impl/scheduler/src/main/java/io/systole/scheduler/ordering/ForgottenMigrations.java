@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A migration can outlast the ledger, if all cluster nodes restart and its source does not. A probe
- * that finds nothing on the target then counts only after each possible source has answered or is
- * fenced.
+ * Orders probes in case a migration runs that the ledger has forgotten. That happens if all cluster
+ * nodes restart, and the migration's source does not. A probe that finds nothing on the target then
+ * proves nothing until each possible source has answered or is fenced.
  *
- * <p>Nothing can be fenced without quorum, but probes must still find the resources to stop. So the
- * probe then runs at once. The ledger keeps its entry, and a plan with quorum repeats it.
+ * <p>Without quorum nothing can be fenced, but probes must still find the resources to stop. Such a
+ * probe runs at once. The ledger keeps its entry, and a plan with quorum repeats the probe.
  */
 record ForgottenMigrations(LiveActions agenda) {
 
@@ -45,7 +45,7 @@ record ForgottenMigrations(LiveActions agenda) {
         after("unheard_nodes", Stream.concat(fencings.stream(), unheard.answers()));
     for (Resource resource : movable) {
       if (agenda.underWay.canFence()) {
-        // The machine of a guest runs only on cluster nodes.
+        // A guest's machine runs only on cluster nodes, so remote nodes need not answer for it.
         List<Action> unknown = machines.contains(resource) ? fencings : answers;
         agenda.hold(
             Stream.concat(unknown.stream(), holders(resource)).toList(), probes(resource, false));
@@ -76,7 +76,7 @@ record ForgottenMigrations(LiveActions agenda) {
         .toList();
   }
 
-  /** Joins many actions in one pseudo-action, since each probe waits for all of them. */
+  /** One pseudo-action after all these actions, so that each probe needs only one link. */
   private List<Action> after(String subject, Stream<Action> actions) {
     List<Action> all = actions.toList();
     return all.isEmpty() ? all : List.of(agenda.ledger.point(subject, all));
@@ -88,7 +88,10 @@ record ForgottenMigrations(LiveActions agenda) {
         .collect(toImmutableSet());
   }
 
-  /** A probe of a source waits in its executor until the migration has ended. */
+  /**
+   * The probes and fencings on the nodes that have a claim on the resource. On a migration's
+   * source, the executor delays the probe until the migration has ended.
+   */
   private Stream<Action> holders(Resource resource) {
     return Stream.concat(
         probes(resource, true),
@@ -98,7 +101,7 @@ record ForgottenMigrations(LiveActions agenda) {
             .flatMap(this::fencings));
   }
 
-  /** The probes on the nodes whose executors report a claim, or on the other nodes. */
+  /** The probes on nodes with a claim on the resource if {@code reported}, else on the rest. */
   private Stream<Action> probes(Resource resource, boolean reported) {
     return agenda
         .of(resource)

@@ -20,7 +20,7 @@ final class GuestCycles {
     this.waits = new Waits(ordered, inputs::awaited);
   }
 
-  /** The links to drop. */
+  /** Returns the links that must be dropped to break the cycles. */
   List<Link> find() {
     List<Link> dropped = new ArrayList<>();
     for (Action action : ordered.all()) {

@@ -125,7 +125,7 @@ public final class Inputs {
     return !stuckBeforeClone(link) && !isLeftToInstances(link);
   }
 
-  /** Each instance of an interleaved clone has a link of its own, to its partner on its node. */
+  /** Whether a link between interleaved clones is replaced by links between their instances. */
   private boolean isLeftToInstances(Link link) {
     Resource first = link.first().resource();
     Resource then = link.then().resource();
@@ -155,7 +155,7 @@ public final class Inputs {
         && !counts(link);
   }
 
-  /** For a migration the target node counts, not the node that runs the action. */
+  /** Whether capacity is freed on the node that needs it. For a migration that is the target. */
   private boolean concernsTarget(Link link) {
     Node freed = link.first().node();
     Resource resource = link.then().resource();

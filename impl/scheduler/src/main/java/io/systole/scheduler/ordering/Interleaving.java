@@ -47,8 +47,9 @@ final class Interleaving {
   }
 
   /**
-   * Whether the links between instances replace the one between two clones, if both ends have this
-   * task. Notifications tie all instances together.
+   * Whether an ordering of this task between two clones needs only the links between paired
+   * instances. False if the first clone has notifications, since they tie all its instances
+   * together.
    */
   static boolean standsAlone(Resource first, Resource then, Task task) {
     return first != then
@@ -118,7 +119,7 @@ final class Interleaving {
       }
       Resource waitedFor = waitedFor(pair.first(), a, match);
       Resource waiting = waiting(pair.then(), b, instance);
-      // A resource in a container runs on another node than the container itself.
+      // Look on any node for a container's content: it runs on the guest, not on the host.
       Action first =
           graph.first(
               waitedFor,

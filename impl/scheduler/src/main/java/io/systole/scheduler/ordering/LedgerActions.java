@@ -47,7 +47,7 @@ final class LedgerActions {
 
   /**
    * Adds a step after the actions, at which the ledger drops their entries and the given entries.
-   * The caller makes the step wait for the entries that are open.
+   * If a given entry is still open, the caller must make the step wait for its end.
    */
   Action release(String subject, List<LedgerEntry> entries, List<Action> actions) {
     keep(entries, actions);

@@ -113,7 +113,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** Many agents set their promotion score in the first monitor. */
+  /** Makes promotions wait for a first monitor, in which many agents set their score. */
   private void awaitScore(Resource clone, Action firstMonitor) {
     if (clone.promotable()) {
       agenda.order(
@@ -124,7 +124,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** After a refresh, only the result of a demotion shows the parameters in use. */
+  /** Whether a demotion runs after a refresh. Only its result shows the parameters in use. */
   private boolean hidesParameters(LedgerEntry.Call call) {
     LedgerNames present = underWay.subjects();
     return call.is(Task.DEMOTE)
@@ -136,8 +136,9 @@ final class LedgerOrderings {
   }
 
   /**
-   * The plan assumes no result of a running probe or monitor, and so repeats it. Makes the planned
-   * action wait for the running call instead. Returns whether both expect the same result.
+   * Makes a planned probe or monitor wait for the same running call instead of repeating it. The
+   * plan contains such a repetition because it assumes no result for these calls. Returns whether a
+   * planned action expects the same result as the running call.
    */
   private boolean takeOver(LedgerEntry intent, Node node, Action end) {
     LedgerEntry.Call call = intent.call();
@@ -165,8 +166,8 @@ final class LedgerOrderings {
   }
 
   /**
-   * A resource is known to be inactive only if its stop follows the operation whose outcome is
-   * unknown.
+   * Orders the stops of a possibly active resource after the operations whose outcome is unknown.
+   * An earlier stop would not prove that the resource is inactive.
    */
   private void resolve(PossiblyActive candidate) {
     String name = candidate.call().resource();
@@ -206,8 +207,8 @@ final class LedgerOrderings {
   }
 
   /**
-   * A group that is half promoted does not count as promoted. So its clone orders no promotion
-   * after the demotion of its members.
+   * Orders promotions after the demotions on other nodes. The clone's own orderings miss the
+   * members of a half promoted group, since such a group does not count as promoted.
    */
   private void holdPromotions() {
     for (Action promote : agenda.all(one -> agenda.isOrder(one, Task.PROMOTE))) {
@@ -220,7 +221,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** A reload before a stop serves only a migration, which the ordering may have ruled out. */
+  /** Whether a reload is needless, because the resource stops there instead of migrating. */
   private boolean reloadsInVain(Action action) {
     if (!agenda.isOrder(action, Task.RELOAD_AGENT)) {
       return false;
@@ -234,7 +235,7 @@ final class LedgerOrderings {
         && there.stream().noneMatch(one -> agenda.isOrder(one, Task.MIGRATE_TO));
   }
 
-  /** The reload of a primary is recorded as a promotion, and would hide an owed promotion. */
+  /** Runs an owed promotion before a reload, which is recorded as a promotion and hides it. */
   private void promoteBeforeReloads() {
     for (Action reload : agenda.all(one -> agenda.isOrder(one, Task.RELOAD_AGENT))) {
       Resource resource = requireNonNull(reload.resource());
@@ -250,7 +251,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** A resource that was moved into a bundle or clone is an orphan where it still runs. */
+  /** Starts a resource that moved into a bundle or clone only after its orphan has stopped. */
   private void holdSuccessors() {
     for (Resource orphan : agenda.cluster.resources()) {
       if (orphan.orphan() && orphan.isPrimitive()) {
@@ -274,8 +275,8 @@ final class LedgerOrderings {
   }
 
   /**
-   * A deleted clone counts as one resource on several nodes. Each plan would demote it on all of
-   * them while it is promoted on one.
+   * Whether an orphan would be demoted on a node where it is not promoted. A deleted clone counts
+   * as one resource on several nodes, so each plan would demote it on all of them.
    */
   private boolean repeatsDemotion(Action action) {
     Resource resource = action.resource();
@@ -292,7 +293,7 @@ final class LedgerOrderings {
             .anyMatch(last -> last.rc() == OcfResult.OK && last.task() != Task.PROMOTE);
   }
 
-  /** A claim has the role also after a refresh has erased the history. */
+  /** Whether a claim shows that the resource is not promoted there. Claims outlast a refresh. */
   private boolean isClaimedUnpromoted(String name, Node node) {
     return underWay.entriesOf(name).stream()
             .noneMatch(one -> one.call().is(Task.PROMOTE) && isOn(one.call().node(), node))
@@ -305,7 +306,7 @@ final class LedgerOrderings {
     return NodeName.same(name.value(), node.name());
   }
 
-  /** Whether the recovery has done this stop or demotion, which another node's history demands. */
+  /** Whether a stop or demotion is done already, and only another node's history asks for it. */
   private boolean repeatsDuty(Action action) {
     return action.takesDown()
         && agenda.isOrder(action)
@@ -316,7 +317,7 @@ final class LedgerOrderings {
                 requireNonNull(action.resource()), action.task(), requireNonNull(action.node()));
   }
 
-  /** A node that has left counts as empty, so its shutdown waits for all its operations. */
+  /** Makes a shutdown wait for the node's operations, as a node that has left counts as empty. */
   private void holdShutdowns() {
     for (Action shutdown : agenda.all(one -> one.is(Task.SHUTDOWN))) {
       Node node = requireNonNull(shutdown.node());
@@ -334,7 +335,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** The starts and promotions that may rely on an unmanaged resource on a leaving node. */
+  /** The starts and promotions in the families of unmanaged resources on a leaving node. */
   private Stream<Action> activationsBeside(Node leaving) {
     List<Resource> left =
         leaving.running().stream().filter(one -> !agenda.assignment().managed(one)).toList();
@@ -347,7 +348,10 @@ final class LedgerOrderings {
         .filter(one -> heads.contains(families.representative(requireNonNull(one.resource()))));
   }
 
-  /** Another site or partition may start these resources, so their stops wait for no free slot. */
+  /**
+   * Marks the stops and demotions for a lost quorum or ticket as urgent, so that they wait for no
+   * free slot on their node. Another site or partition may start these resources.
+   */
   private void markUrgent() {
     boolean all = agenda.stopsForQuorum();
 

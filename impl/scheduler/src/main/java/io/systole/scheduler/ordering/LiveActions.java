@@ -48,7 +48,7 @@ final class LiveActions {
   private final ActionGraph graph;
   private final List<Action> all = new ArrayList<>();
 
-  /** Only the actions of the earlier phases are found by their resource or node. */
+  /** The actions of the earlier phases. Actions that are added at this stage are not indexed. */
   private final ListMultimap<Resource, Action> byResource =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
@@ -94,7 +94,6 @@ final class LiveActions {
 
   // Finding actions
 
-  /** A snapshot of the actions that match a predicate. */
   List<Action> all(Predicate<Action> test) {
     return all.stream().filter(test).toList();
   }
@@ -133,7 +132,7 @@ final class LiveActions {
         .map(ledger::begun);
   }
 
-  /** The planned fencing that will end an entry. */
+  /** The planned fencing that ends an entry of the ledger: of its node, or of that node's host. */
   Optional<Action> fencingOf(LedgerEntry intent) {
     return Stream.of(intent.call().performer(), intent.call().node())
         .flatMap(name -> Stream.ofNullable(cluster.node(name.value())))
@@ -170,7 +169,7 @@ final class LiveActions {
   /** The cluster node that runs the orders of a node now; empty if there is none. */
   Optional<Node> host(Node node) {
     Resource connection = node.connection();
-    // A lost host keeps the connection in its history until it is fenced.
+    // Skip lost hosts: their histories show the connection as running until they are fenced.
     List<Node> hosts =
         (connection == null ? List.of(node) : connection.status().running())
             .stream().filter(LedgerNames::isReachable).toList();
@@ -205,7 +204,6 @@ final class LiveActions {
     hold(firsts, thens.filter(one -> isOrder(one) && one.task().activates()));
   }
 
-  /** Drops the links to {@code then} from the actions that match a predicate. */
   void free(Action then, Predicate<Action> first) {
     graph.before(then).stream().filter(link -> first.test(link.first)).forEach(Link::drop);
   }

@@ -56,8 +56,8 @@ final class MigrationCompletion {
   }
 
   /**
-   * Resources that migrate together leave their source in the order of their stops. A resource
-   * leaves a remote node before the connection leaves its own source.
+   * Orders the stops on the sources of migrations as the resources' stops are ordered. If a source
+   * is a remote node whose connection migrates too, the resource stops before the connection does.
    */
   void orderStops() {
     if (underWay.migrations().isEmpty()) {
@@ -109,7 +109,7 @@ final class MigrationCompletion {
           Optional.of(migration.source()).filter(underWay::isReachable).map(agenda.subjects::node);
       source.ifPresent(
           node -> next(Task.STOP, node).ifPresent(stop -> noteStop(resource, node, stop)));
-      // The target may have been fenced since the arrival.
+      // Reload only if the resource still runs there: the target may have been fenced since.
       if (migration.change() == Digests.Change.RELOADABLE
           && agenda.subjects.runs(migration.resource(), target)) {
         next(Task.RELOAD_AGENT, target).ifPresent(agenda::replanAfter);
@@ -134,19 +134,19 @@ final class MigrationCompletion {
           begun.addMigrated(new RunningOperationLinks.Begun(resource, Task.STOP, node, end)));
     }
 
-    /** Without the entries, a lost source would look like a second copy until it is fenced. */
+    /** Keeps the entries until a lost source is fenced, or it would seem to run a second copy. */
     private void awaitFencing(Node source) {
       List<Action> fencings = agenda.on(source).filter(Action::isFencing).toList();
       chain.addAll(fencings);
       complete &= !fencings.isEmpty() || !source.unclean();
     }
 
-    /** The result was lost with the host of a remote source, so the stop is repeated. */
+    /** Whether a stop must be repeated, as its result was lost with a remote source's host. */
     private static boolean isLostStop(LedgerEntry entry) {
       return entry.call().is(Task.STOP) && entry.stage() == LedgerEntry.Stage.LOST;
     }
 
-    /** The running or newly owed action of a task; empty if it has ended or may not begin now. */
+    /** The migration's action for a task; empty if that task has ended or may not begin now. */
     private Optional<Action> next(Task task, Node node) {
       Optional<LedgerEntry> entry = migration.entry(task).filter(one -> !isLostStop(one));
       if (entry.isPresent()) {

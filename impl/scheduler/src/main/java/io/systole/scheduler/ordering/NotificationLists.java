@@ -39,7 +39,7 @@ final class NotificationLists {
   /** Adds the instances that an earlier plan has fenced, as that plan would have listed them. */
   private void addFenced(NotificationRounds rounds) {
     Map<Place, String> promoted = rounds.fencedOrAnnounced(clone, Task.DEMOTE);
-    // A round of stops does not go on after new demotions.
+    // New demotions end an earlier notification round of stops, so ignore what it announced.
     Map<Place, String> stopped =
         any(Task.DEMOTE) || !promoted.isEmpty()
             ? rounds.fenced(clone, Task.STOP)
@@ -156,12 +156,13 @@ final class NotificationLists {
       if (node == null || graph.flags.has(action, Flags.OPTIONAL)) {
         continue;
       }
-      // Pacemaker also reports the stop on a node that cannot be fenced, in each of its plans.
+      // Pacemaker lists a stop on an unclean node in every plan, even if it cannot be fenced.
       boolean fenced =
           action.is(Task.STOP)
               && graph.actions.conditions().unclean(node)
               && !graph.actions.cluster().isForLivePlan();
-      // Pacemaker also reports an implied demotion of an unmanaged member, which nobody orders.
+      // A live plan lists no action of an unmanaged member. Pacemaker lists its implied demotion,
+      // although that never runs.
       boolean untouchable =
           graph.actions.cluster().isForLivePlan() && !graph.actions.assignment().managed(resource);
       if (untouchable || (!fenced && !graph.flags.has(action, Flags.RUNNABLE))) {

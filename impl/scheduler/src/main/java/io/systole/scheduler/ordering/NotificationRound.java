@@ -118,7 +118,7 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
     return all;
   }
 
-  /** The instances that the task has reached: by an operation, or by the fencing of their node. */
+  /** The instances that have had this task's operation, or whose fencing has replaced it. */
   Map<Place, String> reached(Predicate<Place> gone) {
     Map<Place, String> announced = listed(task.word());
     Map<Place, String> reached = new LinkedHashMap<>();
@@ -135,8 +135,9 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
   }
 
   /**
-   * The variables for a notification about these instances. As in Pacemaker, they show the clone
-   * before the round. If no entry has variables, they show the present state.
+   * The agent's variables for a notification about these instances. As in Pacemaker, they describe
+   * the clone as it was before the notification round. If no entry of the ledger has such
+   * variables, they describe its present state.
    */
   Map<String, String> variables(String type, Map<Place, String> reached, OrderedActions ordered) {
     Map<String, String> all =

@@ -69,8 +69,8 @@ final class NotificationRounds {
   }
 
   /**
-   * The instances, with their ids, that a fencing has demoted or stopped before the others were
-   * notified. Their histories are erased, but the plan announces them as if it had fenced them.
+   * The instances, with their ids, that a fencing has demoted or stopped without a notification so
+   * far. Their histories are erased, but this plan announces them as if it fenced them itself.
    */
   Map<Place, String> fenced(Resource clone, Task task) {
     Map<Place, String> fenced = new LinkedHashMap<>();
@@ -95,7 +95,7 @@ final class NotificationRounds {
     return fenced;
   }
 
-  /** Like {@code fenced}, plus the fenced instances that a round which can go on has announced. */
+  /** Like {@code fenced}, plus those that an unfinished notification round has announced. */
   Map<Place, String> fencedOrAnnounced(Resource clone, Task task) {
     NotificationRound round = of(clone, task);
     Map<Place, String> all = fenced(clone, task);
@@ -111,7 +111,7 @@ final class NotificationRounds {
     return all;
   }
 
-  /** Whether an unmanaged instance outlived a shutdown. A fencing would erase its history. */
+  /** Whether an unmanaged instance is on a node that was shut down, and not fenced. */
   private boolean isLeftBehind(Place place) {
     Node node = cluster.node(place.node());
     return node != null
@@ -125,7 +125,7 @@ final class NotificationRounds {
             .anyMatch(one -> one.is("lrm_resource") && one.id().equals(place.name()));
   }
 
-  /** Whether an instance is lost. A clean-up also erases its history, but then a probe follows. */
+  /** Whether an instance is lost: it is not active, and no probe follows as after a clean-up. */
   boolean isGone(Place place) {
     Node node = cluster.node(place.node());
     return node == null

@@ -21,7 +21,10 @@ import java.util.Set;
 /** The actions with their final flags and links. Result of the fifth phase. */
 public final class OrderedActions {
 
-  /** Each clone with {@link BlockedCloneStarts} in a chain of orderings takes a further pass. */
+  /**
+   * Limits how often flags are propagated. In a chain of orderings, each clone with {@link
+   * BlockedCloneStarts} needs one more pass.
+   */
   private static final int MAX_PASSES = 5;
 
   private final ActionGraph graph;
@@ -48,7 +51,7 @@ public final class OrderedActions {
     this.inputs = new Inputs(this);
   }
 
-  /** Orders the actions. Unchanged resources may get no links. */
+  /** Orders the actions, omitting the links among resources that do not change. */
   public static OrderedActions of(Actions actions) {
     return new OrderedActions(
         actions, UnchangedResources.ordersThatMatter(actions), Optional.empty(), List.of());
@@ -97,7 +100,7 @@ public final class OrderedActions {
     return inputs;
   }
 
-  /** The claims that no action ends or confirms. A further plan has to count them as active. */
+  /** The claims that no action ends or confirms. The plan must be redone with them as active. */
   public List<OpenClaims.Open> unsettledClaims() {
     return unsettled;
   }
@@ -118,7 +121,7 @@ public final class OrderedActions {
     return !pseudo(action) && !action.isClusterEvent();
   }
 
-  /** Whether an earlier plan owes this operation. */
+  /** Whether the action was added to finish the work of an earlier plan. */
   public boolean isOwed(Action action) {
     return graph.flags.has(action, Flags.OWED);
   }
@@ -138,12 +141,10 @@ public final class OrderedActions {
     return graph.actions;
   }
 
-  /** The work that the ordering took. */
   public Effort effort() {
     return graph.effort();
   }
 
-  /** All actions, by their indices. */
   public List<Action> all() {
     return Collections.unmodifiableList(graph.all());
   }
@@ -186,7 +187,6 @@ public final class OrderedActions {
     return graph.flags.has(action, Flags.SHOWN);
   }
 
-  /** The reason why the action is required or unrunnable. */
   public ActionReason reason(Action action) {
     return graph.reasons.of(action);
   }

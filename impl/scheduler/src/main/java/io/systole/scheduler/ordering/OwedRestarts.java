@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lost resource has no stop that could follow the stops of its dependents. So its start waits for
- * their stops. Otherwise a later plan would find it running, and would not restart them.
+ * Makes the start of a lost resource wait for the stops of its dependents. Normally its own stop
+ * waits for them, but a lost resource has no stop. If it started first, a later plan would find it
+ * running, and would not restart the dependents.
  */
 record OwedRestarts(LiveActions agenda) {
 
@@ -47,8 +48,8 @@ record OwedRestarts(LiveActions agenda) {
   }
 
   /**
-   * The start of a clone comes after its stops. If its starts were migrations or were blocked, a
-   * later plan has no start left that could pass this wait on.
+   * Makes a dependent's start or promotion wait directly for a clone's stops. Normally it waits
+   * through the clone's start, but a later plan has none if the starts were migrations or blocked.
    */
   private void followStopsOfClone(Resource clone, Resource then, Task task) {
     if (clone.isClone()
@@ -59,7 +60,7 @@ record OwedRestarts(LiveActions agenda) {
     }
   }
 
-  /** A dependent that has stopped for a clone's instance starts after that instance's stop. */
+  /** Restarts a dependent only after the stop of the clone instance that it has stopped for. */
   private void keepOrderOfStops(Resource dependent, Resource base) {
     if (base.isClone() && agenda.duties().stops(base) && agenda.duties().stops(dependent)) {
       hold(
@@ -82,7 +83,7 @@ record OwedRestarts(LiveActions agenda) {
     return task == Task.START || task == Task.PROMOTE;
   }
 
-  /** If a resource has the role, its own stop already follows the stops of its dependents. */
+  /** Whether a resource has the task's role. Its own stop then waits for its dependents' stops. */
   private static boolean hasRole(Resource resource, Task task) {
     if (task == Task.PROMOTE) {
       return resource.primitives().anyMatch(one -> one.status().role() == Role.PROMOTED);

@@ -88,7 +88,7 @@ final class ProbeLinks {
 
   // Actions that wait for a stop
 
-  /** A container's stop need not wait for the probe of its content, which may come later. */
+  /** Whether a container stops after its content. The content's probe must not delay that. */
   private static boolean endsWithContainer(
       Ordering ordering, Resource first, @Nullable Resource then) {
     return then != null && first.container() == then && ordering.then().task() == Task.STOP;

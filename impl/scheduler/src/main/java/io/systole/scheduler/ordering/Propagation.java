@@ -111,7 +111,7 @@ final class Propagation {
     }
   }
 
-  /** An instance changes its clone's flags for one node, even if the clone's own flags stay. */
+  /** Queues a clone's followers: an instance may change the clone's flags for just one node. */
   private void enqueueBeyondClone(Action part, Action end) {
     Resource instance = part.resource();
     Resource clone = end.resource();
@@ -123,7 +123,7 @@ final class Propagation {
     }
   }
 
-  /** The flags of a group may have followed its members already, so it passes no change on. */
+  /** Whether to look past a member's group, whose flags may have taken the change already. */
   private boolean isLiveMember(Resource part) {
     return part.isPrimitive() && graph.actions.cluster().isForLivePlan();
   }
@@ -138,7 +138,7 @@ final class Propagation {
     for (int i = known - 1; i >= 0; i--) {
       runnableBefore += follow(graph.before(then).get(i), runnableBefore);
     }
-    // A link to a collective's beginning has been replaced by one to its end.
+    // Also follow the new links: a link from a collective's start is replaced by one from its end.
     for (int i = known; i < graph.before(then).size(); i++) {
       runnableBefore += follow(graph.before(then).get(i), runnableBefore);
     }
@@ -152,10 +152,7 @@ final class Propagation {
     return flags.of(action) & ~Flags.SHOWN;
   }
 
-  /**
-   * Propagates a change of an action. The action itself is visited first, because it may be
-   * restarted.
-   */
+  /** Propagates an action's change. Visits the action first, since it may now need a restart. */
   private void spread(Action then, int was) {
     visit(then);
     blockIfLost(then, was);
@@ -219,7 +216,7 @@ final class Propagation {
     return counted;
   }
 
-  /** Propagates the change that a collective's action took from its parts when it was read. */
+  /** Propagates a change of a collective's flags that came from its parts' flags. */
   private void followParts(Action action, int was) {
     if (flags.of(action) != was) {
       blockIfLost(action, was);
@@ -393,7 +390,7 @@ final class Propagation {
     }
   }
 
-  /** Propagates a part's change at once, so its restart is known before the next part is read. */
+  /** Propagates a part's change at once, so a restart is known before the next part's turn. */
   private void partChanged(Action part, int was) {
     blockIfLost(part, was);
     Resource resource = part.resource();
@@ -408,7 +405,6 @@ final class Propagation {
     visit(part);
   }
 
-  /** Undoes a resource's assignment: requires its stops, and blocks its starts and monitors. */
   void withdraw(Resource resource) {
     blocking.withdraw(resource);
   }

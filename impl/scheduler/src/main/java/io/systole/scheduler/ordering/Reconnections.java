@@ -49,7 +49,7 @@ record Reconnections(LiveActions agenda) {
         && plan.actions().assignment().node(machine) == machine.status().onlyRunning();
   }
 
-  /** A new connection drops the guest's history. Only the probes show what has to stop first. */
+  /** Probes a guest before its machine restarts: a new connection has erased its history. */
   void probeBeforeRestarts() {
     for (Node guest : agenda.cluster.nodes()) {
       if (guest.machine().filter(one -> restartsInPlace(agenda.ordered, one)).isPresent()
@@ -105,7 +105,7 @@ record Reconnections(LiveActions agenda) {
         }
         agenda.hold(starts, Stream.of(notify));
         if (early) {
-          // Only the next plan routes the notification through the new host.
+          // Plan again after the connection has migrated, to route this through the new host.
           agenda
               .of(connection)
               .filter(one -> one.is(Task.MIGRATE_FROM))
@@ -116,9 +116,8 @@ record Reconnections(LiveActions agenda) {
   }
 
   /**
-   * The plan would reconnect a guest only after the restart of its machine, or never. But the
-   * guest's resources must stop before that. So the guest is connected first, and the DC plans
-   * again.
+   * Connects a guest before its machine stops, and makes the DC plan again. The guest's resources
+   * must stop before the machine, but the plan would connect only after the restart, or never.
    */
   void connectBeforeStops() {
     for (Node guest :
@@ -134,7 +133,7 @@ record Reconnections(LiveActions agenda) {
     }
   }
 
-  /** Whether a disconnected guest has the claim of a resource that was refreshed, then deleted. */
+  /** Whether a disconnected guest has a claim of a deleted resource that has no history. */
   private boolean hasOnlyClaims(Node guest) {
     return guest
             .machine()

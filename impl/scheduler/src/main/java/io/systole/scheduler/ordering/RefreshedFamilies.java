@@ -16,17 +16,15 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * After a refresh, a resource counts as stopped until its probe, although its claim shows that it
- * may run. The plan then has restarts and notifications in its family that the probe would make
- * needless. So these actions wait for the probe, unless an urgent stop needs them.
+ * Makes the restarts and notifications in a family wait for the probes that follow a refresh. Until
+ * its probe, a resource counts as stopped although it has a claim, so these actions may turn out to
+ * be needless. Actions that an urgent stop needs do not wait.
  */
 record RefreshedFamilies(LiveActions agenda) {
   private static final ImmutableSet<Task> DISTURBING =
       ImmutableSet.of(Task.STOP, Task.DEMOTE, Task.MIGRATE_TO, Task.NOTIFY);
 
-  /**
-   * @param probes the probes, by the resource or connection that they will probably find
-   */
+  /** @param probes the probes that confirm claims, by the resource or connection concerned */
   void hold(SetMultimap<Resource, Action> probes) {
     if (probes.isEmpty()) {
       return;

@@ -23,16 +23,16 @@ public final class RelationRule {
   /** The flags of two actions, as {@link Flags} has them. */
   public record Pair(int first, int then) {}
 
-  /** The effective flags of two actions. For a collective they depend on its members. */
+  /** The flags of two actions, including those that a collective takes from its members. */
   public record Worth(int first, int then) {}
 
   /**
-   * The facts that stay constant while orderings are applied.
+   * The facts about the resource of {@code then} that stay constant while orderings are applied.
    *
-   * @param promoted whether then's resource is promoted
-   * @param managed whether then's resource is managed
-   * @param settled whether then's resource is where it should be already, so that a one-way
-   *     ordering does not hold it up unless something else needs it
+   * @param promoted whether the resource is promoted
+   * @param managed whether the resource is managed
+   * @param settled whether the resource already has the state that {@code then} would give it. An
+   *     asymmetric ordering then blocks the action only if something else requires it
    */
   public record Facts(boolean promoted, boolean managed, boolean settled) {}
 
@@ -51,7 +51,8 @@ public final class RelationRule {
         }
       }
       case THEN_IMPLIES_FIRST -> {
-        // A primitive's action is required by its restart; a collective's shows in its parts.
+        // This takes effect only for a collective whose parts are required. A primitive's action
+        // becomes required through its restart instead.
         if (needed(worth.then) && needed(worth.first)) {
           needFirst();
         }

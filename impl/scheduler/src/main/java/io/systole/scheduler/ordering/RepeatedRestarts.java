@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The rest of a recovery must not restart a resource that the recovery has started already. Only a
- * further cause in its family may do so.
+ * Keeps the later plans of a recovery from restarting a resource that the recovery has started
+ * already. Only a new cause in the resource's family may restart it.
  *
  * <p>Spec: {@code Owed} of Duties.
  */
 final class RepeatedRestarts {
   private RepeatedRestarts() {}
 
-  /** The optional stops and starts of the resources that the recovery has started already. */
+  /** The optional stops and starts of resources that an unfinished recovery has started. */
   static List<Action> of(Actions actions) {
     Duties duties = actions.preferences().duties();
     return actions.table().all().stream()
@@ -31,7 +31,7 @@ final class RepeatedRestarts {
         .toList();
   }
 
-  /** The restarts whose family has no further step in a plan that was made without them. */
+  /** The restarts with no new cause in their family. {@code ordered} is a plan without them. */
   static List<Action> withoutCause(List<Action> restarts, OrderedActions ordered) {
     Duties duties = ordered.actions().preferences().duties();
     Set<Resource> renewed =
@@ -64,8 +64,9 @@ final class RepeatedRestarts {
   }
 
   /**
-   * Whether a dependent has started before this dependency. That happens if the dependency was lost
-   * again, or if a guest was connected before the restart of its machine.
+   * Whether the recovery has started a dependent of {@code base} before {@code base} itself. That
+   * happens if {@code base} was lost again, or if a guest was connected before its machine's
+   * restart.
    */
   private static boolean isOvertaken(Resource base, Node node, Actions actions) {
     Duties duties = actions.preferences().duties();

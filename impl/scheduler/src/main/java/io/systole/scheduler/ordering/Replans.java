@@ -10,7 +10,7 @@ import io.systole.scheduler.state.Resource;
 import java.util.List;
 import java.util.Optional;
 
-/** Marks the actions that remove a premise of the plan, so that the DC plans again after them. */
+/** Makes the DC plan again after each action that changes a fact on which the plan rests. */
 record Replans(LiveActions agenda) {
 
   void add() {
@@ -43,13 +43,13 @@ record Replans(LiveActions agenda) {
         && resource.status().running().size() > 1;
   }
 
-  /** The expiry of a failure may free a node, or let a remote node connect. */
+  /** Whether a stop lets a failure expire, which may allow a node or a connection again. */
   private boolean endsFailure(Action action) {
     return agenda.isOrder(action, Task.STOP)
         && requireNonNull(action.resource()).status().expiresAfterRecovery();
   }
 
-  /** A machine is held for an unmanaged resource in its guest, which a probe may not find. */
+  /** Whether a probe may find that the unmanaged resource that holds a machine is gone. */
   private boolean mayEndHold(Action action) {
     return action.isProbe()
         && agenda.isOrder(action)
@@ -59,20 +59,20 @@ record Replans(LiveActions agenda) {
             .isPresent();
   }
 
-  /** Whether a connection's node is silent. Only the plan after a successful start uses it. */
+  /** Whether a connection's node has not answered. It is used only after a successful start. */
   private boolean isOfSilentNode(String resource) {
     Node node = agenda.cluster.node(resource);
     return node != null && node.isSilent();
   }
 
-  /** The fail counts on a guest end with its fencing, so it may then be the best node again. */
+  /** Whether a guest has fail counts. Its fencing erases them, so it may be chosen again. */
   private boolean hasFailures(Node guest) {
     return agenda.cluster.failCounts().anyOn(guest);
   }
 
   /**
-   * Whether the node runs a resource that the plan cannot stop. The fencing ends that resource,
-   * which then blocks nothing more.
+   * Whether the node runs a resource that the plan cannot stop. After the node's fencing, that
+   * resource blocks nothing more, so a new plan is needed.
    */
   private boolean abandons(Node node) {
     return node.running().stream()

@@ -15,11 +15,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * If a start causes a restart, the stop of that restart waits for the probe before the start. The
- * probe may show that no start is needed.
+ * If the start of A restarts B, the stop of B waits for the probes of A, since they may show that A
+ * needs no start.
  *
- * <p>The paths are noted before links are followed, since that changes links. They are walked
- * afterwards, and only towards stops that will happen. So a long chain without stops costs nothing.
+ * <p>The paths from probes are recorded before the propagation, which changes links. They are
+ * walked afterwards, and only towards stops that will happen. So a long chain without stops costs
+ * nothing.
  */
 final class RestartsAfterProbes {
   private static final int ORDERED = Ordering.bits(Relation.ORDERED);
@@ -45,14 +46,14 @@ final class RestartsAfterProbes {
     }
   }
 
-  /** A link that requires its second action, or else leads from a collective to its part. */
+  /** A link on a path. Without {@code implies}, it leads from a collective to its part. */
   private record Step(Waypoint to, boolean implies) {}
 
   RestartsAfterProbes(ActionGraph graph) {
     this.graph = graph;
   }
 
-  /** Records a link that begins at a probe, and all paths that continue from it. */
+  /** Records a link from a probe, and the paths along which a start can cause restarts. */
   void note(Resource probed, Link link) {
     probes
         .computeIfAbsent(new Beginning(probed, link.then), _ -> new ArrayList<>())
@@ -94,9 +95,7 @@ final class RestartsAfterProbes {
     return whole != null && part != null && !part.isClone() && part.parent() == whole;
   }
 
-  /**
-   * Returns the stops or demotions before the start or promotion of a resource that already runs.
-   */
+  /** For a primitive's start, returns its real stops; for a promotion, its real demotions. */
   private List<Action> stopsBefore(Action action) {
     Resource resource = action.resource();
 
@@ -162,7 +161,7 @@ final class RestartsAfterProbes {
     return found;
   }
 
-  /** Whether a part of a collective is restarted when the probed resource starts. */
+  /** Whether a start of the probed resource can restart this part of another collective. */
   private boolean concerns(Resource probed, @Nullable Resource part) {
     Resource whole = part == null ? null : part.parent();
     if (part == null || whole == null || probed.parent() == whole) {

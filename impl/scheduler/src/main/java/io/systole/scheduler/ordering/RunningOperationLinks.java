@@ -63,7 +63,7 @@ final class RunningOperationLinks {
     }
   }
 
-  /** If the resource has no planned stop, its dependencies' stops wait for the operation. */
+  /** Makes the stops of a resource's dependencies wait for its running operation. */
   void keepBases(Begun begun) {
     for (Task task : List.of(Task.DEMOTE, Task.STOP)) {
       Begun exit = new Begun(begun.resource, task, begun.node, begun.end);
@@ -77,7 +77,10 @@ final class RunningOperationLinks {
     return base != null && base.top() != dependent.top() && LEAVING.contains(then.task());
   }
 
-  /** Adds the waits for the start or stop that a migration replaces. Dependents may migrate too. */
+  /**
+   * Makes actions wait for a migration as they would for the start or stop that it replaces. This
+   * includes the actions behind dependents that have migrated too.
+   */
   void addMigrated(Begun begun) {
     Iterable<Resource> firsts =
         begun.task == Task.START
@@ -94,7 +97,7 @@ final class RunningOperationLinks {
     besideOrders(begun);
   }
 
-  /** The dependents that may have migrated too, and so have no start to pass the wait on. */
+  /** The dependents that may have migrated too, so the plan has no start of theirs to wait for. */
   private List<Resource> migratingAfter(Resource first) {
     return after(first).stream()
         .filter(ordering -> ordering.first().task() == Task.START)
@@ -124,19 +127,19 @@ final class RunningOperationLinks {
     uses(begun.node, begun.end);
   }
 
-  /** A remote node stays connected until {@code end}. */
+  /** Keeps a remote node connected until the action {@code end} has completed. */
   void uses(Node node, Action end) {
     if (!node.isMember()) {
       onRemoteNodes.put(node, end);
     }
   }
 
-  /** Adds the waits that follow from all operations together. */
+  /** Adds the waits for capacity and for connections. Call it after adding all operations. */
   void conclude() {
     new UsedCapacity(agenda).hold(stops);
     for (Action action : agenda.all(one -> ofAccess.containsKey(one.node()))) {
       Node node = requireNonNull(action.node());
-      // A device fences a remote node whatever becomes of its connection.
+      // A device fences a remote node, so that fencing need not wait for the node's connection.
       if (node.isGuest() || !action.is(Task.FENCE)) {
         agenda.hold(ofAccess.get(node), Stream.of(action));
       }
@@ -145,7 +148,7 @@ final class RunningOperationLinks {
   }
 
   private void ofResource(Begun begun) {
-    // A notification that is skipped needs no agent.
+    // The resource's actions on this node wait, except notifications that call no agent.
     agenda.order(
         begun.end,
         agenda
@@ -174,7 +177,10 @@ final class RunningOperationLinks {
     }
   }
 
-  /** An ordering after a collective's task waits for the task's end, unless it orders its parts. */
+  /**
+   * Whether an ordering makes its second action wait for the running operation. An ordering from a
+   * collective's task to one of its own parts does not.
+   */
   private static boolean comesAfter(Begun begun, Resource first, Ordering ordering) {
     Task task = ordering.first().task();
     Resource then = ordering.then().resource();
@@ -215,14 +221,14 @@ final class RunningOperationLinks {
         && !Ordering.has(ordering.flags(), Relation.SERIALIZE)) {
       return true;
     }
-    // A collective's pseudo-actions have no node, so a negative colocation orders it as a whole.
+    // A negative colocation of a collective applies on all nodes: its pseudo-actions have none.
     boolean ofPrimitives =
         (first == null || first.isPrimitive()) && (then == null || then.isPrimitive());
     return Ordering.has(ordering.flags(), Relation.IF_ON_SAME_NODE)
         || (ofPrimitives && Ordering.has(ordering.flags(), Relation.IF_REQUIRED_ON_SAME_NODE));
   }
 
-  /** The actions of the other resources that cannot start before a primitive. */
+  /** All actions of the other services that can start only after this primitive. */
   Stream<Action> dependents(Resource primitive) {
     return Stream.iterate(primitive, Objects::nonNull, Resource::parent)
         .flatMap(first -> after(first).stream())
@@ -237,7 +243,10 @@ final class RunningOperationLinks {
     return orderings.get().get(first);
   }
 
-  /** Omits capacity orderings, which have their own rule. Serializations count both ways. */
+  /**
+   * Indexes the orderings by their first end, and serializations by both ends. Orderings for
+   * capacity are omitted, since {@code UsedCapacity} handles them.
+   */
   private ListMultimap<Object, Ordering> index() {
     ListMultimap<Object, Ordering> index =
         MultimapBuilder.linkedHashKeys().arrayListValues().build();
@@ -262,7 +271,7 @@ final class RunningOperationLinks {
     return index;
   }
 
-  /** Earlier group members wait for a member's stop, also across members that are stopped. */
+  /** Makes all earlier members of an ordered group wait for a member's running stop. */
   private void inGroup(Begun begun) {
     Resource group = begun.resource.parent();
     if (begun.task == Task.STOP
@@ -289,7 +298,7 @@ final class RunningOperationLinks {
     }
   }
 
-  /** The nodes that a resource connects to or runs. */
+  /** The remote or guest nodes whose connection or machine is this resource. */
   private Stream<Node> accessedNodes(Resource resource) {
     return Stream.concat(Stream.of(resource), resource.contents().stream())
         .filter(Resource::isConnection)

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the instances whose promotion, demotion or stop is blocked. In Pacemaker's graph such an
- * instance has only the monitors of the state that it cannot reach, and so gets none.
+ * Finds the instances whose promotion, demotion or stop is blocked, so that they get the monitors
+ * of the role that they keep. Pacemaker plans only the monitors of the wanted role, and none runs.
  */
 final class StuckRoles {
   private StuckRoles() {}

@@ -63,13 +63,17 @@ final class UnchangedResources {
     for (Colocation colocation : actions.preferences().dependents(resource)) {
       tie(colocation.dependent().index(), resource.index());
     }
-    // A live plan may notify of an earlier fencing, for which there is no action.
+    // A notifying clone counts as changing in a live plan: it may have to announce an earlier
+    // fencing, for which this plan has no action.
     if (!startsAndStops(resource) || (resource.notifies() && actions.cluster().isForLivePlan())) {
       tie(resource.index(), unrest);
     }
   }
 
-  /** A collective's action is unrunnable if its parts lack it, as most parts lack a promotion. */
+  /**
+   * Whether a resource and its parts have the actions that its orderings name. Promotable clones
+   * fail this test: most instances have no promotion, which makes the clone's promotion unrunnable.
+   */
   private boolean startsAndStops(Resource resource) {
     return switch (resource.kind()) {
       case PRIMITIVE ->
@@ -97,19 +101,19 @@ final class UnchangedResources {
     return first;
   }
 
-  /** Whether an ordering may change something although nothing is needed or impossible. */
+  /** Whether an ordering can have an effect even if all actions are optional and runnable. */
   private static boolean actsByItself(Ordering ordering) {
     Resource first = ordering.first().resource();
     Resource then = ordering.then().resource();
     if (first == null || first == then) {
       return false;
     }
-    // An instance without a partner is withdrawn.
+    // Interleaving has an effect of its own: an instance without a partner may not run.
     boolean pairs = then != null && Interleaving.mayPair(first, then);
     return pairs || !isThere(ordering.first(), first);
   }
 
-  /** Whether the end's action surely exists. A missing first action counts as unrunnable. */
+  /** Whether an ordering's end is sure to have an action. A missing one counts as unrunnable. */
   private static boolean isThere(Ordering.End end, Resource resource) {
     return switch (end.task()) {
       case START, STOP -> true;

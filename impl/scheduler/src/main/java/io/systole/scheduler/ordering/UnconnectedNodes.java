@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The remote nodes whose claims are known only after their next connection. The ledger lets
- * activations wait for such a node, so a plan has to connect to it or to fence it.
+ * The remote nodes whose claims are unknown until they are connected again. The ledger delays the
+ * activations of resources that such a node may hold. So a plan has to connect to the node, or to
+ * fence it.
  */
 final class UnconnectedNodes {
 
@@ -38,7 +39,10 @@ final class UnconnectedNodes {
             : Allowances.of(ResolvedConfiguration.of(present.cib(), present.now()));
   }
 
-  /** The activations that would wait beyond this plan, as claims that have to count as active. */
+  /**
+   * The claims to assume on the nodes that this plan neither connects nor fences: one for each
+   * activation that waits for such a node. The resource then counts as active there.
+   */
   Stream<OpenClaims.Open> beyondReach() {
     return nodes.stream()
         .filter(node -> !isSettled(node))
@@ -49,7 +53,7 @@ final class UnconnectedNodes {
     nodes.forEach(node -> agenda.hold(answer(node), waiting(node).stream()));
   }
 
-  /** The actions after which all these nodes have answered or are off. */
+  /** The actions after which each of these nodes has reported its claims, or is off. */
   Stream<Action> answers() {
     return nodes.stream().flatMap(node -> answer(node).stream());
   }
@@ -70,7 +74,10 @@ final class UnconnectedNodes {
     return !resource.isFenceDevice() && !resource.isConnection();
   }
 
-  /** Whether the node's claim ends: by its connection, its machine's claims or a planned action. */
+  /**
+   * Whether a node's unknown claims get resolved: it is connected, its machine is not running, or
+   * the plan connects, stops or fences it without waiting for an activation that the node delays.
+   */
   private boolean isSettled(Node node) {
     List<Action> answer = answer(node);
     return LedgerNames.isReachable(node)
@@ -79,7 +86,10 @@ final class UnconnectedNodes {
             && Collections.disjoint(agenda.ordered.inputs().upTo(answer), waiting(node)));
   }
 
-  /** The actions that resolve a node's claim. The DC plans again when the node has connected. */
+  /**
+   * The actions that resolve a node's unknown claims: its fencing, its machine's stop or probes, or
+   * the start of its connection. The DC plans again when the node has connected.
+   */
   private List<Action> answer(Node unheard) {
     Node node = requireNonNull(agenda.cluster.node(unheard.name()));
     Resource connection = node.connection();

@@ -15,8 +15,9 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * A plan gives away the capacity of resources that are still stopping, or that have not been probed
- * on a node. Where the node has no room for both, the arriving resources wait.
+ * Makes arriving resources wait for capacity that may still be in use. The assignment treats a
+ * resource's capacity on a node as free while its stop runs there, or before its probe there. If
+ * the node has no room for both resources, the arriving one waits for that stop or probe.
  */
 record UsedCapacity(LiveActions agenda) {
 

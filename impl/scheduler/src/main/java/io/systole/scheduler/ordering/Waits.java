@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  */
 record Waits(OrderedActions ordered, Predicate<Link> awaited) {
 
-  /** Whether a link is in the graph, and its first action is {@code goal} or waits for that. */
+  /** Whether an action waits for {@code goal} through this link, directly or indirectly. */
   boolean through(Link link, Action goal) {
     BitSet seen = new BitSet();
     Deque<Link> open = new ArrayDeque<>(List.of(link));

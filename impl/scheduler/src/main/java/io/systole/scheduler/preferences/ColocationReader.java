@@ -104,7 +104,7 @@ final class ColocationReader {
       Member one = members.get(i - 1);
       Member next = members.get(i);
       if (score > 0) {
-        // As in a group, each member depends on the previous member. A listed set is reversed.
+        // Each member depends on the previous one, as in a group; ordering="listed" reverses this.
         add(constraint, reversed ? one : next, reversed ? next : one, score);
       } else {
         // Keeping all members apart needs one constraint per pair.

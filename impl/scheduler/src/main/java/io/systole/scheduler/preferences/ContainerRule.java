@@ -77,7 +77,10 @@ final class ContainerRule {
     }
   }
 
-  /** Optional for a nested connection, which runs on the host of the remote node's connection. */
+  /**
+   * The score of the colocation with the container. It is optional for a bundle's connection: if
+   * the container runs on a remote node, the connection runs on that remote node's host instead.
+   */
   private static int score(Resource resource) {
     return resource.maybeNested() ? NESTED : Score.INFINITY;
   }

@@ -31,9 +31,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored duties that bind a live plan. They bind a family until all are done, or until the
- * family's {@link RecoveryDigest} change. Meanwhile its resources go where the first plan has sent
- * them.
+ * The stored duties that a live plan must follow. A family's duties apply until all are done, or
+ * until its {@link RecoveryDigest} changes. Until then its resources keep the nodes that the first
+ * plan of the recovery has chosen.
  *
  * <p>Spec: {@code Binding} of Duties.
  */
@@ -45,7 +45,7 @@ public final class Duties {
   private final ListMultimap<Resource, Duty> open =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
-  /** The members of the families that have done all their duties. */
+  /** The resources of the families whose duties are all done. */
   private final Set<Resource> finished = new LinkedHashSet<>();
 
   private final Map<Resource, Optional<Node>> goals = new LinkedHashMap<>();
@@ -85,7 +85,7 @@ public final class Duties {
     return duties;
   }
 
-  /** The stored duties, plus goals for the subjects of an aim, as if these had duties too. */
+  /** The stored duties, plus the nodes and roles that {@code aim} sets for its resources. */
   static Duties towards(ClusterState cluster, Preferences preferences, PlacementGoal aim) {
     Duties duties = of(cluster, preferences);
     duties.aim(
@@ -99,7 +99,7 @@ public final class Duties {
     return duties;
   }
 
-  /** The names of the resources in these steps' families, except families bound by duties. */
+  /** The names of all resources in the families of these steps, if a family has no duties. */
   public Set<String> unbound(ClusterState cluster, Preferences preferences, List<Duty> steps) {
     return Families.of(cluster, preferences, steps).stream()
         .flatMap(family -> family.members().stream())
@@ -125,8 +125,8 @@ public final class Duties {
   }
 
   /**
-   * The duties to store for the steps of a plan. A family whose steps were all owed before keeps
-   * its stored duties, so a new plan without a cause writes nothing.
+   * The duties to store for the steps of a plan. If all steps of a family are stored as duties
+   * already, those duties are kept. So a new plan without a new cause changes nothing in the CIB.
    */
   public List<Duty> restated(ClusterState cluster, Preferences preferences, List<Duty> steps) {
     if (steps.isEmpty()) {
@@ -165,7 +165,7 @@ public final class Duties {
     return List.copyOf(restated);
   }
 
-  /** The binding duties that have not begun. */
+  /** The duties that still apply, and whose operations have not begun. */
   public List<Duty> open() {
     return List.copyOf(open.values());
   }
@@ -175,7 +175,7 @@ public final class Duties {
     return !open.isEmpty();
   }
 
-  /** The {@link #family families} whose open starts and promotions {@code planned} includes. */
+  /** The {@link #family families} whose owed starts and promotions are all in {@code planned}. */
   public Set<Resource> servedBy(RecoveryOutcome planned) {
     return open.keySet().stream()
         .filter(family -> open.get(family).stream().allMatch(planned::includes))
@@ -199,7 +199,10 @@ public final class Duties {
         && cleanups.contains(Duty.id(primitive.nameOnNodes(), Duty.Kind.CLEAR.word(), node.name()));
   }
 
-  /** The open duties whose results the histories seem to show already. */
+  /**
+   * The open duties that the histories do not call for, such as the stop of a resource that already
+   * looks stopped.
+   */
   public List<Step> unshown() {
     return unshown;
   }
@@ -288,7 +291,7 @@ public final class Duties {
                 .isPresent());
   }
 
-  /** The owed stops that a fencing has replaced. */
+  /** The owed stops on nodes that have been fenced since, so that no stop has to run. */
   public List<Step> fenced() {
     return fenced;
   }
@@ -316,7 +319,7 @@ public final class Duties {
     return primitive.status().lastCall(node).map(HistoryEntry::call).orElse("");
   }
 
-  /** The last call, if it came after a duty was planned. */
+  /** The primitive's last call on the node, unless that call is older than the duty. */
   private static Optional<HistoryEntry> since(Duty duty, Resource primitive, Node node) {
     return primitive.status().lastCall(node).filter(call -> !call.call().equals(duty.lastCall()));
   }
@@ -369,8 +372,8 @@ public final class Duties {
   }
 
   /**
-   * Whether a duty is still open. A call after the planned call shows that the instance has been
-   * restarted or promoted again.
+   * Whether a duty still has to be done. A duty records the last call at the time of its plan. A
+   * newer call shows that the instance has been restarted or promoted again since.
    *
    * @param owner the instance that has the history on the duty's node
    */
@@ -407,7 +410,7 @@ public final class Duties {
     return primitive.status().role() == Role.PROMOTED;
   }
 
-  /** Sets the goal of a family member. A replica's parts get none: their node is fixed. */
+  /** Sets a resource's goal node. Resources in a bundle's replica need none: they cannot move. */
   private void send(ClusterState cluster, Resource member, RecoveryOutcome outcome) {
     Resource parent = member.parent();
     if (member.isClone() && !member.unique()) {
@@ -425,7 +428,10 @@ public final class Duties {
     }
   }
 
-  /** Distributes nodes among instances. Each keeps its node if it can; migrating ones pick next. */
+  /**
+   * Distributes a clone's goal nodes among its instances. An instance keeps its current node if
+   * that is a goal. Of the other instances, those that migrate choose first.
+   */
   private void share(Collection<Resource> instances, List<Node> nodes, RecoveryOutcome outcome) {
     List<Node> free = new ArrayList<>(nodes);
     List<Resource> others = new ArrayList<>();
@@ -452,7 +458,8 @@ public final class Duties {
       instance.primitives().forEach(one -> sendTo(one, next, outcome));
       sendTo(instance, next, outcome);
       if (next.isEmpty() && (stops(instance) || !bind(instance))) {
-        // The instance must not take the node of an instance that the recovery or an aim stops.
+        // No node is left for this instance. Keep it stopped, or it would take the node of an
+        // instance that the recovery or a placement goal stops.
         instance.primitives().forEach(one -> goals.put(one, next));
       }
     }
@@ -473,7 +480,7 @@ public final class Duties {
     }
   }
 
-  /** A resource's goal nodes, in the order of the owed starts, as an ordered clone needs. */
+  /** A resource's goal nodes, sorted like its owed starts: an ordered clone needs that order. */
   private List<Node> nodes(ClusterState cluster, Resource resource, RecoveryOutcome outcome) {
     List<String> names = resource.primitives().map(Resource::nameOnNodes).distinct().toList();
     return Stream.concat(

@@ -27,8 +27,9 @@ import java.util.stream.Stream;
 
 /**
  * Finds the instances with {@code hold-failed-primary} that have failed in the promoted role. A
- * fencing erases that role from the history, so each such promoted instance has a duty to resign.
- * An instance that ends without resigning has failed.
+ * fencing erases that role from the history. So each promoted instance with this option has a
+ * stored duty to resign, that is, to give up the role in an orderly way. An instance that ends
+ * while it has this duty has failed.
  *
  * <p>Spec: {@code Plan} of Holds.
  */
@@ -67,7 +68,7 @@ public final class FailedPrimaries {
         .map(one -> resignation(one, node, PLANNED));
   }
 
-  /** Bans a clone from each node with a hold at once. Later the hold's constraint does so. */
+  /** Bans a clone from the node of its failed primary until a constraint does so in the CIB. */
   static void ban(PreferenceBuilder builder) {
     for (Duty duty : builder.ofPrimaries) {
       Resource clone = builder.cluster.resource(duty.resource());
@@ -93,7 +94,8 @@ public final class FailedPrimaries {
         continue;
       }
       boolean promoted = instance.status().role() == Role.PROMOTED;
-      // A cluster node may still return. No history shows the fencing of a remote or guest node.
+      // An unclean remote or guest node counts as lost now, since no history will show its fencing.
+      // An unclean cluster node may still return.
       boolean lost = !node.isMember() && node.unclean() && !node.unseen();
       if (hasFailed(instance, node) || (promoted && lost)) {
         hold(instance.top(), node);
@@ -155,7 +157,10 @@ public final class FailedPrimaries {
     }
   }
 
-  /** Whether a fencing has ended the claim; a refresh would leave it. No probe may follow. */
+  /**
+   * Whether a primary's claim is gone, which shows a fencing: a refresh would have kept the claim.
+   * This test is needed because the node may never be probed again.
+   */
   private boolean hasLostClaim(Duty primary) {
     return !primary.lastCall().equals(PLANNED)
         && cluster
@@ -182,7 +187,10 @@ public final class FailedPrimaries {
     return NodeState.of(cluster.cib(), node.name());
   }
 
-  /** The last call, read from XML: the scheduler skips some nodes' histories, and absences. */
+  /**
+   * The last call of a resource on a node. It is read from the XML, because the cluster state omits
+   * some nodes' histories, and those that only record that a probe found nothing.
+   */
   private static Optional<OperationRecord> lastCall(Optional<NodeState> state, String resource) {
     return state
         .flatMap(one -> one.element().at("lrm", "lrm_resources"))

@@ -51,7 +51,7 @@ public final class HealthRule {
         .orElse(Color.GREEN);
   }
 
-  /** A number has the worst color whose score it does not exceed. */
+  /** A value's color. A number is red or yellow if it is at most that color's score. */
   private Color color(String text) {
     String word = text.strip().toLowerCase(Locale.ROOT);
     if (List.of("red", "yellow", "green").contains(word)) {

@@ -138,8 +138,8 @@ final class LocationReader {
   }
 
   /**
-   * Whether a resource must be probed despite {@code resource-discovery=never}. A remote node keeps
-   * its resources when all cluster nodes lose their status, and only a probe finds them again.
+   * Whether to probe despite {@code resource-discovery=never}. If all cluster nodes lose their
+   * status, resources on a remote node keep running, and only a probe can find them again.
    */
   private boolean mayRunUnseen(Node node, int score) {
     return builder.cluster.origin() == Origin.LIVE && node.isRemote() && score >= 0;

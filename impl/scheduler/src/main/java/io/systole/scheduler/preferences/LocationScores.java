@@ -33,7 +33,6 @@ public final class LocationScores {
     this.lookup = new ResourceLookup(cluster);
   }
 
-  /** All entries, in the order of the constraints. */
   public static List<Entry> of(ClusterState cluster) {
     LocationScores scores = new LocationScores(cluster);
     List<Entry> entries = new ArrayList<>();

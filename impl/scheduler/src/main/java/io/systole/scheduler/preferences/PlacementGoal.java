@@ -3,9 +3,9 @@ package io.systole.scheduler.preferences;
 import java.util.Set;
 
 /**
- * The nodes and roles that some resources have to reach.
+ * The nodes and roles that a plan must give to certain resources.
  *
- * @param subjects the resources' names on the nodes, and the names of the collectives that contain
- *     them. A clone stands for all its parts
+ * @param subjects the names by which nodes know these resources, and the names of their enclosing
+ *     collectives. A clone's name stands for all its parts
  */
 public record PlacementGoal(Set<String> subjects, RecoveryOutcome outcome) {}

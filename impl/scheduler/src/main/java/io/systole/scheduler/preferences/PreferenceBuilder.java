@@ -29,7 +29,7 @@ final class PreferenceBuilder {
   final List<OrderingConstraint> orderings = new ArrayList<>();
   final DiscoveryTable discovery = new DiscoveryTable();
 
-  /** The indices of the contributions that the steps of a plan may change. */
+  /** The indices of the contributions that may change while a plan runs, such as stickiness. */
   final BitSet passing = new BitSet();
 
   PreferenceBuilder(ClusterState cluster) {
@@ -88,14 +88,15 @@ final class PreferenceBuilder {
 
   private static void begin(Scores table, Resource resource, Node replica) {
     if (precedes(resource, replica)) {
-      // The node counted as an ordinary node until the bundle showed it to be in a container.
+      // A resource that is configured before the bundle sees the listed node as an ordinary one. It
+      // is banned, since the bundle then shows the node to be a container.
       table.set(replica.index(), -Score.INFINITY);
     } else if (isMadeBefore(resource, replica)) {
       table.set(replica.index(), 0);
     }
   }
 
-  /** Whether a resource is a part of the replica's own bundle that comes before its connection. */
+  /** Whether a resource is a primitive of the replica's bundle, read before its connection. */
   private static boolean isMadeBefore(Resource resource, Node replica) {
     Resource connection = replica.connection();
     return connection != null
@@ -104,7 +105,7 @@ final class PreferenceBuilder {
         && resource.index() < connection.index();
   }
 
-  /** Whether a resource is configured before the bundle that a replica belongs to. */
+  /** Whether a resource comes earlier in the configuration than the replica's bundle. */
   private static boolean precedes(Resource resource, Node replica) {
     Resource connection = replica.connection();
     Resource bundle = connection == null ? null : connection.parent();

@@ -66,7 +66,7 @@ public final class Preferences {
     return new PreferenceBuilder(cluster).build(Optional.empty());
   }
 
-  /** Like {@code of}, but resources go to the aim's nodes wherever they may run there. */
+  /** Like {@code of}, but resources get the nodes in {@code aim} wherever these are allowed. */
   public static Preferences towards(ClusterState cluster, PlacementGoal aim) {
     return new PreferenceBuilder(cluster).build(Optional.of(aim));
   }
@@ -122,7 +122,7 @@ public final class Preferences {
     return contributions;
   }
 
-  /** The contributions that no step of a plan changes. */
+  /** The contributions that stay the same while a plan runs, unlike stickiness. */
   List<Contribution> lastingContributions() {
     return IntStream.range(0, contributions.size())
         .filter(place -> !passing.get(place))

@@ -65,7 +65,7 @@ final class RecoveryDigest {
   String of(Families.Family family, RecoveryOutcome outcome) {
     // The digest is stored, so it must not depend on the name of a class.
     String result = "Outcome[active=" + outcome.active() + ", promoted=" + outcome.promoted() + "]";
-    // The instances of an anonymous clone swap their numbers, so equal facts count once.
+    // A set without instance numbers, since anonymous instances swap their numbers.
     Set<String> facts = new TreeSet<>(List.of(ofCluster, result));
     for (Resource member : family.members()) {
       Consumer<Object> fact = one -> facts.add(member.nameOnNodes() + " " + one);
@@ -97,7 +97,8 @@ final class RecoveryDigest {
     if (member.parent() == null) {
       fact.accept(member.xml().digest());
     }
-    // Surplus instances add no further facts: which are surplus depends on which ones run.
+    // This is the only option recorded for a surplus instance, because which instances are surplus
+    // depends on which ones run.
     if (!member.status().managed()) {
       fact.accept("unmanaged");
     }
@@ -118,7 +119,8 @@ final class RecoveryDigest {
   }
 
   private void scores(Resource member, Consumer<Object> fact) {
-    // Skip the score that pins an unmanaged instance: a surplus instance does not have it.
+    // Skip the infinite score that keeps an unmanaged instance on its node. A surplus instance
+    // lacks that score, so the digest would depend on which instances are surplus.
     scores.get(member).stream()
         .filter(one ->
             member.status().managed() || one.score() < Score.INFINITY || !one.element().isEmpty())
@@ -134,7 +136,7 @@ final class RecoveryDigest {
     }
   }
 
-  /** Adds the failures, except those that the plan erases by a cleanup or a remote fencing. */
+  /** Adds the failures to the digest, except those that a clean-up or fencing will erase. */
   private void failures(Resource member, Consumer<Object> fact) {
     member
         .status()

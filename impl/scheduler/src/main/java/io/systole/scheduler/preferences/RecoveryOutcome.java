@@ -49,7 +49,7 @@ public record RecoveryOutcome(
     }
   }
 
-  /** Whether this outcome has the result of a start or promotion. True for other duties. */
+  /** Whether this outcome has the role that a start or promotion duty gives. Else true. */
   boolean includes(Duty duty) {
     return switch (duty.task()) {
       case START -> active.containsEntry(duty.resource(), duty.node().value());

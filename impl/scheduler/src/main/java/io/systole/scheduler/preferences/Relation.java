@@ -53,7 +53,6 @@ public enum Relation {
     this.bit = 1 << position;
   }
 
-  /** The bit of this relation in a bit mask. */
   public int bit() {
     return bit;
   }

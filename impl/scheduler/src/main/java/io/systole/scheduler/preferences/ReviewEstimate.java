@@ -9,12 +9,14 @@ import io.systole.scheduler.state.Role;
 import java.util.List;
 
 /**
- * Estimates whether a family could start or promote more instances after its duties. Only a fresh
- * plan can decide that, so the family then gets its review without waiting for other families.
+ * Estimates whether a family could start or promote more instances once its duties are done. Only a
+ * new plan can decide that. So such a family gets a review (a new plan) right after its own duties,
+ * without waiting for other families.
  */
 record ReviewEstimate(ClusterState cluster, Preferences preferences, RecoveryOutcome outcome) {
   boolean isLeftIn(Families.Family family) {
-    // A stop frees capacity. An unmanaged member blocks a start only during a restart.
+    // More may start after the recovery if it has a stop, which frees capacity, or if the family
+    // has an unmanaged member, which blocks a start only during a restart.
     boolean frees =
         family.duties().stream().anyMatch(one -> one.task() == Duty.Kind.STOP)
             || family.members().stream().anyMatch(one -> !one.status().managed());

@@ -35,8 +35,8 @@ final class ThresholdRule {
   }
 
   /**
-   * The names whose fail counts a live plan clears on a node. The instances of an anonymous clone
-   * share one name and one count, and the number of the failed instance differs between plans.
+   * The names of the resources whose fail counts a live plan clears on a node. Names are compared
+   * because anonymous instances share one name and one count, and get other numbers in each plan.
    */
   private Set<String> clearedNames(Node node) {
     ClusterState cluster = builder.cluster;

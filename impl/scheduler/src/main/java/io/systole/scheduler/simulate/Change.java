@@ -141,7 +141,6 @@ public sealed interface Change {
           + (promoted ? " (promoted)" : "");
     }
 
-    /** A copy with another reason. */
     public OfResource because(String other) {
       return new OfResource(verb, resource, name, from, to, role, nextRole, other, blocked);
     }

@@ -44,7 +44,7 @@ final class Dot {
     return '"' + what(action) + (node == null ? suffix(host) : suffix(node.name())) + '"';
   }
 
-  /** A role change that exists only for orderings is drawn on its resource's planned node. */
+  /** The node to draw. A promotion or demotion without a node gets its resource's planned node. */
   private @Nullable Node place(Action action) {
     Resource resource = action.resource();
     boolean changesRole = action.is(Task.PROMOTE) || action.is(Task.DEMOTE);

@@ -85,8 +85,8 @@ final class Execution {
   }
 
   /**
-   * Executes an action, and erases the history of a guest that counts as fenced, as a DC does. A
-   * monitor on that guest finds only the resources that were started afterwards.
+   * Executes an action. If it is a guest's fencing, erases the guest's history as a DC does. Later
+   * monitors on that guest are recorded only for the resources that have started since.
    */
   private boolean executeAsDc(Synapse synapse) {
     Element action = synapse.action();

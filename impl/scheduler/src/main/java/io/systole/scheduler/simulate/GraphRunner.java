@@ -28,7 +28,6 @@ final class GraphRunner {
     boolean execute(Synapse synapse);
   }
 
-  /** How the graph ended. */
   enum End {
     COMPLETE,
     /** Some actions wait for each other. */

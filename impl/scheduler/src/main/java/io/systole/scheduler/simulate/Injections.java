@@ -23,7 +23,6 @@ public record Injections(
     ImmutableList<Modification.OfTicket> tickets,
     ImmutableList<String> results) {
 
-  /** No changes. */
   public static final Injections NONE =
       new Injections("", "", ImmutableList.of(), ImmutableList.of(), ImmutableList.of());
 

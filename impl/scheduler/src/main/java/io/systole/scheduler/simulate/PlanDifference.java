@@ -25,11 +25,12 @@ public final class PlanDifference {
   }
 
   /**
-   * One of {@link #lines}, with its subject.
+   * One of {@link #lines}, with the resource or node that it is about.
    *
    * @param subject a resource or a node
    * @param service the outermost resource; empty for a node
-   * @param history the resource's operations. The same text after more operations is a new decision
+   * @param history the keys of the resource's past operations. If they have changed, an equal text
+   *     is a new decision
    */
   public record Decision(String subject, String service, String text, List<String> history) {}
 

@@ -76,7 +76,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
       int before = steps.size();
       Execution.Result result = execute(LivePlan.ofHistories(cluster), conditions, steps);
       cluster = read(cluster, result.cib());
-      // A stop that is blocked sends its notifications in each transition.
+      // Notifications alone count as rest, since a blocked stop repeats them in every transition.
       if (steps.stream().skip(before).allMatch(step -> Task.of(step.task()) == Task.NOTIFY)) {
         return new Playthrough(
             cluster, ImmutableList.copyOf(steps), result.end() == GraphRunner.End.COMPLETE);
@@ -99,7 +99,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
     return ImmutableList.copyOf(steps);
   }
 
-  /** Each operation and each fencing succeeds at once. */
+  /** Conditions in which each operation and each fencing succeeds at once. */
   public record Faultless() implements Conditions {
     @Override
     public ImmutableList<OperationSpec> failures() {
@@ -176,7 +176,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
     for (Element action : done) {
       Node node = Objects.requireNonNull(cluster.node(action.attribute("on_node", "")));
       if (action.is("rsc_op")) {
-        // The start may follow a change of the agent.
+        // Record the start's agent in the history, since the configured agent may have changed.
         Element primitive = action.child("primitive").orElseThrow();
         Optional.ofNullable(draft.node(node.name(), node.id()).history(primitive.id()))
             .ifPresent(history -> history.takeAgent(primitive));

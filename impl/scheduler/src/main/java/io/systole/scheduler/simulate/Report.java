@@ -26,6 +26,5 @@ interface Report {
 
   void after(ClusterState cluster);
 
-  /** Returns the complete report. */
   String finish();
 }

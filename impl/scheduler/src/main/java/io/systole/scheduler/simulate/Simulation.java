@@ -34,7 +34,6 @@ public final class Simulation {
     this.report = report;
   }
 
-  /** How a simulation ended. */
   public enum End {
     DONE,
     /** The graph has actions that wait for each other. */

@@ -12,7 +12,6 @@ public final class SimulationException extends Exception {
     this.remedy = remedy;
   }
 
-  /** Returns the remedy for the administrator. */
   public String remedy() {
     return remedy;
   }

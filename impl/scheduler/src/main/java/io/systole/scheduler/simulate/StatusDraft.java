@@ -62,7 +62,7 @@ final class StatusDraft {
         cib.with(part, Long.toString(Values.leadingNumber(cib.attribute(part, "")).orElse(0) + 1));
   }
 
-  /** A node's state to change. Counts as one update, or as two if the state must be created. */
+  /** A node's state for editing. Adds 1 to {@code num_updates}, or 2 if the state is new. */
   NodeDraft node(String name, String id) {
     count("num_updates");
     if (!nodes.containsKey(NodeName.key(name))) {
@@ -125,13 +125,11 @@ final class StatusDraft {
       state = state.withoutChildren(c -> c.is(child.name())).plus(child);
     }
 
-    /** Returns a transient attribute. */
     Optional<String> attribute(String name) {
       return NvPair.named(attributes().children().getFirst(), name)
           .map(pair -> pair.element().attribute("value", "0"));
     }
 
-    /** Sets a transient attribute. */
     void setAttribute(String name, String value) {
       Element attributes = attributes();
       Element set = attributes.children().getFirst();

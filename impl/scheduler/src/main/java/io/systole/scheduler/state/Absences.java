@@ -17,7 +17,7 @@ final class Absences {
   private final List<Resource> resources;
   private final List<Node> nodes;
 
-  /** Maps an absence's number to the index of its resource, once one such absence was read. */
+  /** The index of the resource for each absence number; {@code NONE} until one has been read. */
   private int[] subjects = new int[0];
 
   /** The indices of the resources for which one more absence would change nothing. */
@@ -32,7 +32,7 @@ final class Absences {
     this.nodes = nodes;
   }
 
-  /** Records that an absence was read in full, so that equal absences may be skipped. */
+  /** Records that one absence has been read, so that equal ones on other nodes can be skipped. */
   void read(int number, Resource resource, RecordedHistory history) {
     ResourceStatus status = resource.status;
     boolean plain =
@@ -78,8 +78,8 @@ final class Absences {
   }
 
   /**
-   * Records for each resource the nodes on which its state is known. If a migration has made a
-   * resource active on a node with a skipped absence, that history is read after all.
+   * Marks each resource's state as known on the nodes whose absences were skipped. If a migration
+   * has made the resource active on such a node, that node's history is read after all.
    */
   void conclude(Map<Node, NodeHistories> read) {
     for (int number = 0; number < subjects.length; number++) {

@@ -25,7 +25,7 @@ public record ActiveSpan(int start, int stop, ImmutableList<HistoryEntry> recurr
         case STOP -> stop = entry.status() == OperationRecord.DONE ? i : stop;
         case START, MIGRATE_FROM -> start = i;
         case PROMOTE -> promoted = i;
-        // A demotion that still runs has no parameters on record, so those of the promotion count.
+        // A running demotion has no recorded parameters yet, so keep using the promotion's entry.
         case DEMOTE ->
             promoted = promoted >= 0 && entry.xml().has(HistoryEntry.PROJECTED) ? promoted : i;
         case MONITOR -> {

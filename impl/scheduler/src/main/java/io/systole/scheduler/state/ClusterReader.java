@@ -42,7 +42,7 @@ final class ClusterReader {
   /** The number of configured nodes, without those that appear only in histories. */
   int configuredNodes;
 
-  /** For each bundle's id: the replica nodes that only the bundle itself defines. */
+  /** By bundle id: the names of the replicas' nodes that are not in the nodes section. */
   final ListMultimap<String, String> newReplicas =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
@@ -117,14 +117,14 @@ final class ClusterReader {
     return new ClusterState(this);
   }
 
-  /** Whether a failure's {@code on-fail=stop} waits until all nodes to fence are known. */
+  /** Whether {@code on-fail=stop} is applied only after all nodes to be fenced are known. */
   boolean defersHalt(Resource resource) {
     return cib.has(ClusterState.FOR_LIVE_PLAN) && !resource.isConnection;
   }
 
   /**
-   * Applies {@code on-fail=stop}, unless all failed nodes will be fenced. A fencing erases the
-   * failures of its node, so the next plan would start the resource again.
+   * Applies {@code on-fail=stop}, unless each node on which the resource has failed will be fenced.
+   * A fencing erases the failure, so the next plan would start the resource again anyway.
    */
   private void applyHalts() {
     halts
@@ -209,7 +209,7 @@ final class ClusterReader {
     }
     Resource connection = node.connection;
     if (node.isRemote() && (connection == null || connection.status.managed)) {
-      // The node is reachable again, but the state of its resources is still unknown.
+      // Even if the node is reachable again, the state of its resources stays unknown.
       node.remoteRequiresReset = true;
     }
     if (!node.unclean) {

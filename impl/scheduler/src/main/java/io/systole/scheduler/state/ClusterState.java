@@ -20,8 +20,8 @@ public final class ClusterState {
   public static final String SPARES_GUESTS = "spares-guests";
 
   /**
-   * CIB attribute: the plan is for a DC that plans anew on each event. Pacemaker's graphs rely on a
-   * DC that lets a transition end, and on a further plan after it.
+   * CIB attribute: make a live plan, for a DC that plans anew on each event. Without it, the graph
+   * is Pacemaker's, which assumes that the DC finishes the transition and then plans once more.
    */
   public static final String FOR_LIVE_PLAN = "for-live-plan";
 

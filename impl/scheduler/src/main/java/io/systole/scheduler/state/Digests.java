@@ -69,11 +69,11 @@ public final class Digests {
    */
   public Change compare(Resource resource, Node node, HistoryEntry entry) {
     if (entry.xml().has(HistoryEntry.PROJECTED) && !known(entry)) {
-      // Only the result shows whether a change needs a restart or a reload.
+      // The operation still runs. Only its result will show whether to restart or to reload.
       return Change.SAME;
     }
     Change change = compare(resource, node, entry, entry.operation());
-    // An executor records a probe with the parameters of the start, if it knows them.
+    // An executor may record a probe with the start's parameters, so compare with those too.
     return change != Change.SAME
             && entry.isProbe()
             && Stream.of(Task.START, Task.MIGRATE_FROM)

@@ -16,10 +16,10 @@ import java.util.Map;
 /**
  * The ages of the failures in a live CIB, measured by a monotonic clock.
  *
- * <p>The CIB dates a failure by the clock of its node, which may be wrong. So a failure that still
- * awaits its recovery begins to age when the scheduler first sees it. Any other failure begins with
- * the age that its date gives: a wrong date then changes only when the resource may return to the
- * node.
+ * <p>The CIB dates a failure by the clock of its node, which may be wrong. So a failure that has
+ * not been recovered from gets age 0 when the scheduler first sees it. Any other failure starts
+ * with the age that its date gives. For such a failure, a wrong date only shifts the time at which
+ * the resource may return to the node.
  */
 public final class FailureAges {
 
@@ -62,7 +62,7 @@ public final class FailureAges {
     return new FailureAges(failedAt, Duration.ZERO);
   }
 
-  /** The age per node and date, which is all that a plan reads. */
+  /** The failures' ages by node and date. A plan needs nothing else from this object. */
   public List<Age> all() {
     return latest.entrySet().stream()
         .map(one ->
@@ -88,7 +88,7 @@ public final class FailureAges {
     return all.build();
   }
 
-  /** Adds the ages that another scheduler has {@link #written}, unless the failure is known. */
+  /** A copy with the ages that another scheduler has {@link #written} for unknown failures. */
   public FailureAges adopting(Element written, Duration newElapsed) {
     Map<Failure, Duration> all = new LinkedHashMap<>(failedAt);
     for (Element one : written.children()) {
@@ -115,7 +115,7 @@ public final class FailureAges {
     return new FailureAges(update.found, newElapsed);
   }
 
-  /** The age in seconds of the result or the attribute that has this date on the node. */
+  /** The age in seconds of a failure that the node has recorded with this date. */
   long seconds(Node node, long date, long nowSeconds) {
     Duration at = latest.isEmpty() ? null : latest.get(new Date(node.id, date));
     return at == null ? nowSeconds - date : elapsed.minus(at).toSeconds();
@@ -158,7 +158,7 @@ public final class FailureAges {
       }
     }
 
-    /** Keeps the age of a {@code last-failure} attribute, which may outlast its history entry. */
+    /** Records the age of a {@code last-failure} attribute, even if its history entry is gone. */
     private void attribute(Date date) {
       Duration known = latest.get(date);
       found.put(new Failure(date, "", 0), known == null ? byDate(date) : known);
@@ -177,7 +177,10 @@ public final class FailureAges {
     return !entry.isPending() && !entry.isAsExpected();
   }
 
-  /** Whether a last-failure entry has no recovery yet. The entry is removed when it expires. */
+  /**
+   * Whether no operation but a monitor has succeeded since a last-failure entry. Such an entry must
+   * not expire too early, since its expiry removes it.
+   */
   private static boolean awaitsRecovery(OperationRecord failure, List<OperationRecord> entries) {
     return failure.element().id().endsWith("_last_failure_0")
         && entries.stream()

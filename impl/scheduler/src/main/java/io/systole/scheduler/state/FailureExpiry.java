@@ -18,8 +18,8 @@ final class FailureExpiry {
   /**
    * Whether the entry has expired. Also records any fail count that has to be cleared.
    *
-   * @param unrecovered whether the recovery from any failure of this history is still due. A live
-   *     plan would drop that recovery with the fail count
+   * @param unrecovered whether any failure in this history still needs its recovery. Nothing
+   *     expires then in a live plan, because clearing the fail count would cancel that recovery
    */
   boolean expired(Resource resource, Node node, HistoryEntry entry, BooleanSupplier unrecovered) {
     if (entry.status() == OperationRecord.NOT_INSTALLED) {

@@ -47,7 +47,7 @@ public final class FailureHistory {
     return timeout > 0 && tally.last() > 0 && tally.age() > timeout ? 0 : count;
   }
 
-  /** The recorded fail count, expired or not. */
+  /** The fail count, expired or not. Also notes if {@code on-fail=block} prevents its expiry. */
   int total(Resource resource, Node node, @Nullable HistoryEntry entry) {
     int count = of(node).of(resource).count();
     if (count > 0 && timeoutSeconds(resource) > 0 && blocks(resource, node, entry)) {
@@ -78,7 +78,7 @@ public final class FailureHistory {
     return tally.last() > 0 ? now - tally.age() : 0;
   }
 
-  /** The age in seconds of a result or an attribute of the node that has this date. */
+  /** The age in seconds of a failure that the node has recorded with this date. */
   long age(Node node, long date) {
     return ages.seconds(node, date, now);
   }

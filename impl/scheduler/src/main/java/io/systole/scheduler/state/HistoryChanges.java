@@ -17,7 +17,7 @@ import java.util.Optional;
 /** The edits by which an administrator erases the history of a resource, or reports a failure. */
 public final class HistoryChanges {
 
-  /** The most paths in one change of the CIB. The paths of a change share one budget. */
+  /** The most XPaths in one change of the CIB, since they share one budget for evaluation. */
   private static final int PATHS_PER_CHANGE = 50;
 
   private static final String REPORTED = "asyncmon";

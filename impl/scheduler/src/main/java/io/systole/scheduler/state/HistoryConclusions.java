@@ -42,7 +42,7 @@ final class HistoryConclusions {
         status.stopFirst = true;
       }
     } else if (status.historyName.indexOf(':') >= 0) {
-      // The instance number in the history's name is void once the instance has stopped.
+      // A stopped instance no longer keeps the instance number that its history's name has.
       status.historyName = "";
     } else {
       status.waiveStop(node);
@@ -54,7 +54,10 @@ final class HistoryConclusions {
     }
   }
 
-  /** Turns a standby or ban into a restart if the plan clears its failure and so ends it midway. */
+  /**
+   * Replaces {@code on-fail=standby} or a ban by a restart if this live plan clears the failure.
+   * The clearing would end the standby or ban in the middle of the plan.
+   */
   private OnFail lasting(Resource resource, Node node, OnFail onFail) {
     return (onFail == OnFail.STANDBY || onFail == OnFail.BAN)
             && cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
@@ -120,7 +123,7 @@ final class HistoryConclusions {
     boolean active = status.role.compareTo(Role.STOPPED) > 0;
     switch (onFail) {
       case IGNORE -> {
-        // No recovery is needed.
+        // The failure is ignored, or there was none.
       }
       case DEMOTE -> {
         status.failed = true;
@@ -257,7 +260,7 @@ final class HistoryConclusions {
         }
       }
       case STOP_START, STOP_UNEXPECTED -> {
-        // The assignment decides which instance survives.
+        // Nothing to record here: the assignment chooses the node on which the resource stays.
       }
     }
   }

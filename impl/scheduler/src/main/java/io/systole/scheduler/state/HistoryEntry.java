@@ -35,7 +35,7 @@ public record HistoryEntry(
   /** The value of {@link #PROJECTED} if the resource may be in any state. */
   public static final String POSSIBLY_ACTIVE = "doubt";
 
-  /** An attribute of a projected entry: the transition key that the real entry will have. */
+  /** The attribute of a {@code PROJECTED} entry with the transition key of the awaited result. */
   public static final String AWAITED = "awaited";
 
   /** The transition number of an entry without a readable key. A real key may have -1. */

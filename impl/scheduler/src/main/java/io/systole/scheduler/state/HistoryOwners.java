@@ -24,23 +24,23 @@ final class HistoryOwners {
    */
   private static final class Progress {
 
-    /** The nodes for which the first instances are reserved. */
+    /** The nodes whose histories get the clone's first instance numbers, in this order. */
     final List<Node> reserved;
 
-    /** The number of leading instances that are active. Their nodes no longer change. */
+    /** How many instances, counted from the first, are active. Their nodes no longer change. */
     int active;
 
-    /** The nodes of the leading active instances, by the node's index. */
+    /** The indices of the nodes on which the first {@code active} instances run. */
     final BitSet places = new BitSet();
 
-    /** The number of leading instances that have a history. No later instance has a node. */
+    /** How many instances, counted from the first, have a history. Later ones have no node. */
     int used;
 
     Progress(List<Node> reserved) {
       this.reserved = reserved;
     }
 
-    /** The position of the first instance that may be on the node or free. */
+    /** The index at which the search for a node's instance, or for a free one, can begin. */
     int firstFor(Node node, List<Resource> instances) {
       while (active < instances.size() && !instances.get(active).status.running.isEmpty()) {
         places.set(instances.get(active++).status.running.getFirst().index);
@@ -63,7 +63,8 @@ final class HistoryOwners {
   /** The owner of a node's history; null if no primitive of that name is known. */
   @Nullable Resource find(Node node, String name) {
     Resource named = cluster.resourcesById.get(name);
-    // The history of another node may have made an orphan of the resource in a bundle.
+    // A history on another node may have created an orphan of this name. Prefer the bundle's
+    // instance.
     if (named != null && named.orphan() && node.isReplica()) {
       named = cluster.resourcesById.getOrDefault(name + ":0", named);
     }
@@ -137,8 +138,8 @@ final class HistoryOwners {
   }
 
   /**
-   * Gives a lost node's history to an orphan instance if the resource needs no fencing. The clone's
-   * few regular instances can then start elsewhere before the node is fenced.
+   * Returns {@code member}, or a new orphan instance if the node is lost and the resource needs no
+   * fencing. The regular instance is then free to start elsewhere before the node is fenced.
    */
   private Resource checked(Node node, Resource clone, Resource member) {
     boolean everywhere = clone.cloneMax() >= cluster.nodes.size();

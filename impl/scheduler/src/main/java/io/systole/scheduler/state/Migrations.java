@@ -108,7 +108,7 @@ final class Migrations {
       return;
     }
     outcome.role(Role.STARTED);
-    // A source that was restarted or cleaned up since has no history, so it will be probed.
+    // If the source has no history, as after a restart or clean-up, a probe will check it.
     if (source.online
         && !unknown(outcome.resource, source)
         && !changedSince(outcome.resource, source, from)) {
@@ -117,9 +117,9 @@ final class Migrations {
   }
 
   /**
-   * A new host could not connect. The remote node may be healthy, so the connection counts as
-   * stopped on both hosts, and not as failed. The old host connects again. The node is fenced only
-   * if that start fails.
+   * Handles a connection whose migration failed because the new host could not connect. The remote
+   * node may be healthy, so the connection counts as stopped on both hosts, and not as failed. The
+   * old host connects again. The remote node is fenced only if that start fails.
    */
   void notHandedOver(ResultReader.Outcome outcome, HistoryEntry from) {
     Resource connection = outcome.resource;
@@ -136,7 +136,7 @@ final class Migrations {
     }
   }
 
-  /** Whether any node ran a later operation on the connection, besides stops and monitors. */
+  /** Whether any node has run more than stops and monitors of the connection after an entry. */
   private boolean wentOnSince(Resource connection, HistoryEntry since) {
     return cluster.nodesByName.values().stream()
         .anyMatch(node ->

@@ -216,8 +216,8 @@ public final class Node {
   }
 
   /**
-   * Whether this is a remote node without resources that has not answered the last start of its
-   * connection. A live plan places nothing there before a start has succeeded.
+   * Whether this is a remote node that runs no resources, and whose connection has failed to start.
+   * A live plan places nothing there until the connection has started.
    */
   public boolean isSilent() {
     return connection != null

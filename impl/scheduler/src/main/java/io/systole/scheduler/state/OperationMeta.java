@@ -189,8 +189,9 @@ public final class OperationMeta {
   }
 
   /**
-   * Whether a recurring operation is paused now. Two monitors are never paused: a connection's
-   * monitor reports its loss, and a monitor for the role Stopped guards promise 1.
+   * Whether a recurring operation is paused now. Two kinds of monitors are never paused: that of a
+   * connection, which reports the connection's loss, and that for the role Stopped, which keeps a
+   * resource from running on two nodes (promise 1).
    */
   public boolean isPaused(Resource resource, Operation operation) {
     if (operation.intervalMillis() == 0 || !operation.enabled() || resource.isConnection) {
@@ -200,7 +201,7 @@ public final class OperationMeta {
     return paused && Role.parse(operation.xml().attribute("role", "")).orElse(null) != Role.STOPPED;
   }
 
-  /** An attribute set that disables an operation overrides its {@code enabled="true"}. */
+  /** Whether an operation is enabled. Its attribute sets override {@code enabled="true"}. */
   private boolean isEnabled(Resource resource, Operation operation) {
     Definition.Task known = resource.definition.task(operation.name(), operation.intervalMillis());
     if (known.enabled == null) {

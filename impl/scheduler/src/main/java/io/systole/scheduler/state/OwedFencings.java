@@ -5,13 +5,14 @@ import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
 
 /**
- * Reads the duties to fence guest nodes. The stop of a failed connection hides the failure for
- * which its guest has to be fenced. A duty keeps that reason, whatever runs in the guest.
+ * Reads the duties to fence guest nodes. A guest is fenced because its connection has failed, but
+ * the connection's stop hides that failure. The duty preserves the need to fence, even if no
+ * resource runs in the guest.
  */
 final class OwedFencings {
   private OwedFencings() {}
 
-  /** Must run after reading the hosts' histories, and before reading unreachable guests'. */
+  /** Call it after reading the hosts' histories, and before those of unreachable guests. */
   static void read(ClusterReader cluster) {
     if (!cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
         || cluster.nodes.stream().noneMatch(Node::isGuest)) {

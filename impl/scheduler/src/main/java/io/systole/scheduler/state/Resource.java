@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Resource {
 
-  /** The kinds of resources. */
   public enum Kind {
     PRIMITIVE,
     GROUP,
@@ -66,7 +65,7 @@ public final class Resource {
 
   final ResourceStatus status = new ResourceStatus();
 
-  /** Parameters that follow from the resource's replica, besides the configured parameters. */
+  /** Extra parameters for an instance in a bundle, such as its replica's IP address. */
   ImmutableMap<String, String> given = ImmutableMap.of();
 
   Requires requires = Requires.NOTHING;
@@ -239,7 +238,6 @@ public final class Resource {
     return replicasPerHost;
   }
 
-  /** A bundle's replicas. */
   public ImmutableList<Replica> replicas() {
     return replicas;
   }
@@ -276,7 +274,7 @@ public final class Resource {
     return isConnection && parent != null && parent.isBundle();
   }
 
-  /** Whether this is a bundle's connection, whose container may run on a remote node. */
+  /** Whether this connects to a bundle's container, which may itself run on a remote node. */
   public boolean maybeNested() {
     return nestable;
   }

@@ -95,14 +95,15 @@ final class ResourceReader {
       keepNumbers(clone.children.getLast());
     }
     if (max == 0) {
-      // One orphan instance, which runs nowhere, is needed to match histories against.
+      // A clone without instances still needs an orphan instance, to which histories can belong.
       read(content, clone, 0, true);
     }
   }
 
   /**
-   * In the last instance of a clone that was made anonymous, members other than system services
-   * keep their numbered names. Reading a service affects only the instances that exist by then.
+   * Lets the members of a clone's last instance keep their numbered names, except system services.
+   * This concerns a unique clone that a system service has made anonymous. Reading the service
+   * affects only the instances that exist by then, which leaves these members out.
    */
   private static void keepNumbers(Resource last) {
     for (Resource member : last.children) {
@@ -114,8 +115,8 @@ final class ResourceReader {
     BundleElements elements = new BundleElements(spec);
     Optional<Element> content = spec.connected() ? spec.content() : Optional.empty();
     Resource clone = content.map(c -> readPart(elements.clone(c), bundle)).orElse(null);
-    // A clone without a maximum gets one instance per node known at that point, so count these
-    // nodes.
+    // Count the bundle's nodes now: a later clone without clone-max gets one instance per node that
+    // is known when it is read.
     cluster.configuredNodes += cluster.newReplicas.get(bundle.id).size();
     ImmutableList.Builder<Replica> replicas = ImmutableList.builder();
     for (int i = 0; i < spec.replicas(); i++) {

@@ -166,7 +166,7 @@ public final class ResourceStatus {
     return !heldFor.isEmpty();
   }
 
-  /** Whether the resource is blocked, so nothing may rely on it. A held machine still works. */
+  /** Whether the resource is blocked and unreliable. A machine held for its guest is reliable. */
   public boolean isAbandoned() {
     return blocked && !isHeld();
   }
@@ -181,7 +181,7 @@ public final class ResourceStatus {
     return blocked;
   }
 
-  /** Whether a failure is old enough to expire, and counts only until its recovery has begun. */
+  /** Whether a failure is old enough to expire, but is kept until its recovery has begun. */
   public boolean expiresAfterRecovery() {
     return expiresAfterRecovery;
   }
@@ -205,8 +205,8 @@ public final class ResourceStatus {
   }
 
   /**
-   * Whether the resource may lack this role although it counts as active: the last call towards the
-   * role has failed or lost its result, or the resource's remote node is to be fenced.
+   * Whether the resource may not really have this role, although it counts as active. That is so if
+   * its last start or promotion has failed or lost its result, or its remote node is to be fenced.
    */
   public boolean mayLack(Role goal) {
     if (possiblyActive || running.stream().anyMatch(Node::remoteRequiresReset)) {
@@ -326,7 +326,10 @@ public final class ResourceStatus {
     return mustStopOn;
   }
 
-  /** The nodes on which a required stop was already reported. A restart still stops it there. */
+  /**
+   * The nodes where a stop was required, but which have reported the resource as stopped. The stop
+   * there is optional: it runs only as part of a restart.
+   */
   public Set<Node> mayStopOn() {
     return mayStopOn;
   }
@@ -350,7 +353,7 @@ public final class ResourceStatus {
     return unmigratable;
   }
 
-  /** Returns the histories by node. Most that record only an absence are omitted. */
+  /** Returns the histories by node, omitting most that only record a probe that found nothing. */
   public Map<Node, History> histories() {
     return histories;
   }

@@ -116,8 +116,8 @@ final class ResultReader {
   }
 
   /**
-   * Whether a plan has begun a recovery, and has yet to stop or demote the resource. A monitor that
-   * succeeds again does not end that recovery.
+   * Whether a stored duty still requires the resource's stop or demotion on this node. A monitor
+   * that succeeds again does not cancel such a recovery.
    */
   private boolean isOwedRecovery(Outcome outcome) {
     String lastCall = HistoryEntry.lastCall(outcome.entries).map(HistoryEntry::call).orElse("");
@@ -135,7 +135,10 @@ final class ResultReader {
     return record.isPending() || record.isAsExpected();
   }
 
-  /** Marks a resource as possibly active: it gets a stop, but no failure or multiple-active. */
+  /**
+   * Makes a resource count as active, so that it is stopped. This is not treated as a failed
+   * operation, and {@code multiple-active} does not apply.
+   */
   private static void assumeActive(Outcome outcome, HistoryEntry entry) {
     if (entry.task() == Task.PROMOTE) {
       outcome.role(Role.PROMOTED);
@@ -200,7 +203,8 @@ final class ResultReader {
           OcfResult.INSUFFICIENT_PRIVILEGES,
           OcfResult.NOT_INSTALLED ->
           hard(outcome, judged, expired);
-      // Any other code is an error, even if expected: only an injected failure's key expects it.
+      // Any other code is an error, even if the transition key expects it. Only the key of an
+      // injected failure does.
       default -> judged.with(OperationRecord.ERROR);
     };
   }
@@ -288,7 +292,7 @@ final class ResultReader {
     }
   }
 
-  /** Whether the entry has replaced a start or promotion that had recovered from the failure. */
+  /** Whether a start or promotion came after the failure, and this entry has overwritten it. */
   private static boolean wasRecovered(@Nullable HistoryEntry failure, HistoryEntry entry) {
     int replaced = new OperationRecord(entry.xml()).replacedCallId();
     return failure != null && replaced > failure.callId();
@@ -303,7 +307,7 @@ final class ResultReader {
   private void forget(Outcome outcome) {
     switch (outcome.onFail) {
       case STOP, BAN, STANDBY, FENCE -> {
-        // Only a cleanup or the failure's expiry undoes these responses.
+        // A later success does not undo these responses. Only a clean-up or an expiry does.
       }
       case BLOCK, IGNORE, DEMOTE, RESTART, RESTART_CONTAINER -> {
         outcome.onFail = OnFail.IGNORE;
@@ -327,8 +331,8 @@ final class ResultReader {
   }
 
   /**
-   * Applies the escalation of earlier failures. A failure during a recovery replaces the entry of
-   * the failure that caused the recovery, but that failure's count remains.
+   * The most severe response among this failure and the earlier, escalated failures. A failure
+   * during a recovery overwrites the entry of the original failure, whose fail count remains.
    */
   private OnFail escalated(Outcome outcome, OnFail own) {
     OnFail worst = Comparators.max(own, escalation(outcome, Task.PROMOTE.word(), 0));
@@ -353,7 +357,10 @@ final class ResultReader {
     return cluster.failures.ofOperation(outcome.resource, outcome.node, task, interval);
   }
 
-  /** Whether a new host could not connect, in a live plan and with the default {@code on-fail}. */
+  /**
+   * Whether a connection has failed to migrate to a new host. Applies only to a live plan, and only
+   * if the operation has the default {@code on-fail}.
+   */
   private boolean isFailedHandover(Outcome outcome, HistoryEntry entry) {
     return entry.task() == Task.MIGRATE_FROM
         && !isAsExpected(entry)

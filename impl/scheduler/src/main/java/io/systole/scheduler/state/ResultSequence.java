@@ -16,7 +16,10 @@ final class ResultSequence {
 
   private ResultSequence() {}
 
-  /** Whether {@code entry} is later. False if unsure, which at worst costs a needless stop. */
+  /**
+   * Whether {@code entry} is later than {@code since}. If that is unknown, the answer is false,
+   * which at worst causes a needless stop.
+   */
   static boolean follows(HistoryEntry entry, HistoryEntry since) {
     Optional<Long> own = entry.epoch();
     Optional<Long> other = since.epoch();
@@ -30,7 +33,10 @@ final class ResultSequence {
         && followsWithoutEpochs(entry, since);
   }
 
-  /** For the keys of Pacemaker and of older releases. Between their DCs only dates compare. */
+  /**
+   * Compares entries whose keys have no epoch, as those of Pacemaker and of older releases. If
+   * different DCs have ordered them, only their dates can be compared.
+   */
   private static boolean followsWithoutEpochs(HistoryEntry entry, HistoryEntry since) {
     if (isOfLaterTransition(entry, since) || isOfLaterTransition(since, entry)) {
       return entry.transition() > since.transition();

@@ -246,7 +246,10 @@ final class StatusReader {
     return Values.leadingNumber(node.attributes.getOrDefault("shutdown", "0")).orElse(0) > 0;
   }
 
-  /** Whether a fenced node stays offline: an unmanaged or lost connection still shows started. */
+  /**
+   * Whether a fenced remote node stays offline although its connection looks started. That happens
+   * if the connection is unmanaged, or if its host is lost.
+   */
   private boolean isStillFenced(Node node, Resource connection) {
     return node.remoteWasFenced
         && cluster.cib.has(ClusterState.FOR_LIVE_PLAN)

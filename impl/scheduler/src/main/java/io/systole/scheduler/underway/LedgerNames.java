@@ -70,7 +70,7 @@ public final class LedgerNames {
         .findFirst();
   }
 
-  /** Whether a failure, a deletion, a ticket or a shutdown requires the stop of a primitive. */
+  /** Whether a primitive must stop for a failure, its deletion, a lost ticket or a shutdown. */
   public static boolean mustEnd(Resource resource) {
     ResourceStatus status = resource.status();
     return resource.isPrimitive()

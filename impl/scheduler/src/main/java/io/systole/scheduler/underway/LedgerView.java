@@ -90,7 +90,10 @@ public final class LedgerView {
     return this;
   }
 
-  /** Skips fence devices, which may run twice, and connections, of which a node accepts one. */
+  /**
+   * Records a resource as possibly active. Fence devices are skipped because they may run twice,
+   * and connections because a remote node accepts only one.
+   */
   private void assumeActive(ImmutableList<NodeName> nodes, ImmutableList<LedgerEntry> related) {
     AgentName agent = related.getFirst().call().agent();
     if (!agent.isFenceDevice() && !agent.isConnection()) {
@@ -98,7 +101,7 @@ public final class LedgerView {
     }
   }
 
-  /** The cluster as its histories show it. */
+  /** The cluster's state from its histories alone, without the running operations' results. */
   public ClusterState present() {
     return present;
   }
@@ -130,7 +133,7 @@ public final class LedgerView {
             one -> one.resource().equals(resource) && NodeName.same(one.node().value(), node));
   }
 
-  /** The running or finished probes that began before a forgotten migration was ruled out. */
+  /** The probes that ran while a migration unknown to the ledger may have been under way. */
   public List<LedgerEntry> earlyProbes() {
     return entries.stream()
         .filter(one -> one.kept() && one.call().isProbe() && isReachable(one.call().node()))
@@ -191,7 +194,7 @@ public final class LedgerView {
     return intent.stage() == LedgerEntry.Stage.LOST || (intent.isOpen() && !runs(intent));
   }
 
-  /** After a clean-up of its connection or machine, a remote node is offline until their probes. */
+  /** Whether a call's node only seems offline: its connection or machine awaits a probe. */
   private boolean awaitsProbe(LedgerEntry.Call call) {
     Node node = present.node(call.node().value());
     Resource connection = node == null ? null : node.connection();
@@ -224,7 +227,7 @@ public final class LedgerView {
     if (node == null || resource.isEmpty() || intent.details().digest().isEmpty()) {
       return Digests.Change.SAME;
     }
-    // The last entry of the history lists the parameters that a reload can change.
+    // For a migration, copy the last history entry: it lists the reloadable parameters.
     Element ordered =
         subjects
             .last(call.resource(), node)
@@ -242,8 +245,9 @@ public final class LedgerView {
   }
 
   /**
-   * Whether only a probe has seen a migration arrive, and the parameters have changed since the
-   * migration began. The probe has recorded the new parameters, but the claim has those in use.
+   * Whether a migrated resource runs with outdated parameters, although its history shows the new
+   * ones. That happens if they changed during the migration, and only a probe has seen the resource
+   * arrive. The probe records the new parameters; the claim has those in use.
    */
   boolean hasArrivedOutdated(Claim claim, Resource resource, Element history) {
     if (!resource.allowsMigration()) {
@@ -266,8 +270,9 @@ public final class LedgerView {
   }
 
   /**
-   * The digest from a probe that did not find the resource on a remote source, or empty. The ledger
-   * ends with the last cluster node, but a remote node keeps its claim and its start's parameters.
+   * The digest of the parameters with which a resource ran on a remote migration source, or empty.
+   * The ledger is lost when the last cluster node goes down. But the remote node keeps its claim,
+   * and records the start's parameters with a probe that no longer finds the resource.
    */
   private String digestOfSource(Claim claim) {
     return present.nodes().stream()

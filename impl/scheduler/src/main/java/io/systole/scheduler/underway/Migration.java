@@ -74,7 +74,7 @@ public record Migration(
         .isPresent();
   }
 
-  /** Whether the resource has arrived, and the maintenance of the source holds its stop back. */
+  /** Whether the resource has arrived, but cannot be stopped on a source in maintenance. */
   boolean isHalted(LedgerView underWay) {
     return hasArrived()
         && entry(Task.STOP).isEmpty()
@@ -96,7 +96,10 @@ public record Migration(
                 && !mayHaveStayed(underWay)));
   }
 
-  /** After a new connection, a source only reports that it may hold the resource. */
+  /**
+   * Whether the source reports that it may still hold the resource after {@code migrate_to}. After
+   * a new connection, a source can report nothing more exact.
+   */
   private boolean mayHaveStayed(LedgerView underWay) {
     return entry(Task.MIGRATE_TO).filter(to -> to.stage() == LedgerEntry.Stage.DONE).isPresent()
         && ObservedRole.of(
@@ -107,8 +110,9 @@ public record Migration(
   }
 
   /**
-   * Whether the histories suffice for a plan: an operation after the arrival has failed, or an
-   * administrator or a DC without a ledger has taken the resource over.
+   * Whether to ignore this migration's entries and plan from the histories alone. That is so if an
+   * operation after the arrival has failed, or if an administrator or a DC without a ledger has
+   * acted on the resource since.
    */
   boolean isLeftToHistory(LedgerView underWay) {
     if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == LedgerEntry.Stage.LOST)) {

@@ -39,7 +39,7 @@ public record OpenClaims(
   /**
    * A claim with its resource and node.
    *
-   * @param refuted whether the history has results, which the plan then leaves out
+   * @param refuted whether the node's history has results for the resource; the plan ignores them
    */
   public record Open(Claim claim, Resource resource, Node node, boolean refuted) {}
 
@@ -57,7 +57,7 @@ public record OpenClaims(
     for (Claim claim : claims) {
       open.put(place(claim.resource(), claim.node()), claim);
     }
-    // An operation on the source shows that its migration has ended.
+    // Add a claim on each migration's source: an operation there proves the migration's end.
     for (Claim claim : claims) {
       claim
           .sender()
@@ -68,7 +68,7 @@ public record OpenClaims(
                 Claim.of(claim.resource(), source, Claim.Role.LEFT, ""));
           });
     }
-    // If maintenance holds the stop on a source back, only a probe can end its claim.
+    // Mark the sources: if maintenance prevents the stop there, only a probe can end the claim.
     underWay.migrations().forEach(one -> senders.add(place(one.resource(), one.source())));
     open.keySet().removeAll(planned);
     open.forEach((place, claim) -> all.add(claim, senders.contains(place)));
@@ -84,7 +84,10 @@ public record OpenClaims(
         unheard);
   }
 
-  /** The early probes that have found nothing, and are still to be repeated. */
+  /**
+   * Claims that make the plan repeat each probe that found nothing while a forgotten migration may
+   * still have been under way.
+   */
   private static Stream<Claim> unproven(LedgerView underWay) {
     return underWay.earlyProbes().stream()
         .filter(probe -> !probe.isOpen() && underWay.canFence())
@@ -92,8 +95,8 @@ public record OpenClaims(
   }
 
   /**
-   * The pairs of resource and node whose claims a migration, the stop of a possibly active resource
-   * or a running operation will resolve.
+   * The pairs of resource and node whose claims need no further action. A migration, a running
+   * operation, or the stop of a possibly active resource will resolve them.
    */
   private static Set<List<String>> planned(LedgerView underWay) {
     Set<List<String>> places = new LinkedHashSet<>();
@@ -149,12 +152,14 @@ public record OpenClaims(
     }
     Open open = new Open(claim, resource.get(), node, ObservedRole.last(history).isPresent());
     if (underWay.isDown(claim.node())) {
-      // A fencing ends no claim that a migration may still reach.
+      // The node is down. Skip a migration's target: a fencing does not end that claim while the
+      // migration may still reach it.
       if (resource.get().needsFencing() && claim.sender().isEmpty()) {
         possiblyActive.add(open);
       }
     } else if (node.isMember() && node.unclean()) {
-      // The fencing ends the claim. Only an instance that counts as active is announced then.
+      // The fencing will end the claim. But the other instances of a clone are notified of that
+      // only if this instance counts as active.
       if (resource.get().top().notifies()) {
         possiblyActive.add(open);
       }
@@ -169,8 +174,9 @@ public record OpenClaims(
   }
 
   /**
-   * Whether the history that shows a claim may be lost. It can belong to another node, and a
-   * running operation may replace that history or stop that node's machine.
+   * Whether a running operation may erase the evidence for a claim. The evidence can be the history
+   * on a migration's source, and the operation may replace that history or stop the source's
+   * machine.
    */
   private boolean mayLoseWitness(Claim claim) {
     Stream<String> machine =
@@ -183,8 +189,8 @@ public record OpenClaims(
   }
 
   /**
-   * Whether the history ends with a migration that the claim does not show, as after a restart of
-   * all nodes. The ledger would refuse the rest of that migration.
+   * Whether the history ends with a successful {@code migrate_to} that the claim does not reflect,
+   * as after a restart of all nodes. The ledger would refuse the rest of that migration.
    */
   private static boolean hasSentUnseen(Claim claim, Element history) {
     return claim.role() != Claim.Role.LEFT
@@ -193,7 +199,10 @@ public record OpenClaims(
             .isPresent();
   }
 
-  /** If the probe of a source has failed, only a stop shows that its migration has ended. */
+  /**
+   * Whether the probe on a migration's source has failed. Then only a stop there can prove that the
+   * migration has ended.
+   */
   private boolean hasFailedProbe(String resource, Optional<NodeName> source) {
     return source
         .flatMap(node -> underWay.subjects().last(resource, underWay.subjects().node(node)))
@@ -208,7 +217,7 @@ public record OpenClaims(
         underWay.subjects().named(open.claim.resource()).stream()
             .filter(one -> one.status().running().contains(open.node))
             .findFirst();
-    // An expired failure of a migration leaves nothing to recover from.
+    // Skip what the plan recovers anyway. A migration whose failure has expired is not recovered.
     if ((last.task().migrates() && (last.isAsExpected() || active.isPresent()))
         || active.filter(one -> one.status().managed() && one.status().stopFirst()).isPresent()) {
       return;
@@ -237,7 +246,10 @@ public record OpenClaims(
         .isPresent();
   }
 
-  /** A probe would hide a failure or a migration, which the plan recovers from in its own way. */
+  /**
+   * Whether to resolve a claim by a probe. False if the history ends with a failure or a migration:
+   * a probe would hide that, and the plan has its own recovery for it.
+   */
   private static boolean asksForProbe(LedgerView underWay, Open open, Element history) {
     ClusterState present = underWay.present();
     return switch (ObservedRole.last(history).map(OperationRecord::task).orElse(Task.OTHER)) {

@@ -38,7 +38,7 @@ public record PossiblyActive(ImmutableList<NodeName> nodes, ImmutableList<Ledger
         .toList();
   }
 
-  /** Whether the claim that each operation leaves has ended, as by a fencing of the node. */
+  /** Whether all the operations have ended and the node has no claim left, as after a fencing. */
   private boolean isCleared(LedgerView underWay, NodeName node) {
     return underWay.hasClaims()
         && entries.stream().noneMatch(LedgerEntry::isOpen)

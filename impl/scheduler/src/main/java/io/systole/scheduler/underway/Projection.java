@@ -37,7 +37,7 @@ public final class Projection {
   private final Table<String, String, Change> changes =
       Tables.newCustomTable(new LinkedHashMap<>(), LinkedHashMap::new);
 
-  /** The nodes for which an earlier fencing does not count. */
+  /** The nodes whose {@code node_fenced} mark is dropped, since a resource may be active there. */
   private final Set<String> unfenced = new LinkedHashSet<>();
 
   private record Change(LedgerEntry.Call call, Function<Element, Element> ofHistory) {}
@@ -53,7 +53,7 @@ public final class Projection {
     this.underWay = underWay;
   }
 
-  /** The CIB to plan for; empty if it is the present one. */
+  /** The CIB with the assumed results of running operations; empty if nothing would change. */
   public static Optional<Element> of(OpenClaims claims, Parameters parameters) {
     LedgerView underWay = claims.underWay();
     Projection projection = new Projection(underWay, parameters);
@@ -111,7 +111,7 @@ public final class Projection {
     }
   }
 
-  /** Gives the last projected entry an attribute that the real one will have. */
+  /** Sets an attribute on the entry that was last added to a history for this call. */
   private void stamp(LedgerEntry.Call call, NodeName node, String name, String value) {
     change(
         call,
@@ -185,7 +185,7 @@ public final class Projection {
     return entry.task().migrates() && entry.isAsExpected();
   }
 
-  /** A reload is recorded as the start or promotion that has led to the present role. */
+  /** Whether the resource is promoted, so that its reload is recorded as a promotion. */
   private boolean isPromoted(LedgerEntry.Call call) {
     LedgerNames subjects = underWay.subjects();
     return subjects
@@ -195,8 +195,9 @@ public final class Projection {
   }
 
   /**
-   * The monitors end with a change of the role. The entry before a demotion stays: it proves that
-   * an older failure was recovered from.
+   * A history after a successful task. The entries of monitors are removed, since a change of the
+   * role ends them. A demotion keeps the previous operation's entry, which proves that the resource
+   * has recovered from an older failure.
    */
   private Element after(Element history, Task task, NodeName node) {
     return history
@@ -219,7 +220,8 @@ public final class Projection {
         .attribute("call-id", call + 1)
         .attributes(OperationRecord.result(OcfResult.OK, OperationRecord.DONE))
         .attribute("interval", 0)
-        // The entry must be newer than all entries of other nodes, whatever their clocks show.
+        // Use a date far in the future, so this is the newest entry whatever the nodes' clocks
+        // show.
         .attribute("last-rc-change", Long.MAX_VALUE / 2)
         .attribute(HistoryEntry.PROJECTED, "success")
         .build();

@@ -187,7 +187,10 @@ public final class ActionCauses {
         + (found.size() > MAX_OBSTACLES ? "; and more" : "");
   }
 
-  /** Lists the rules that the assignment applies. Only {@link Why} has their effect per node. */
+  /**
+   * Names the rules that may exclude the remaining nodes, such as colocations and utilization. Only
+   * {@link Why} knows their effect on each node.
+   */
   private String remaining(Resource resource, String nodes) {
     List<String> primaries =
         mandatory(resource).map(one -> one.primary().id()).distinct().limit(MAX_OBSTACLES).toList();

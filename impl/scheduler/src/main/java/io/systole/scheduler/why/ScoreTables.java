@@ -82,7 +82,7 @@ final class ScoreTables {
     return new Contribution(part.resource(), part.node(), part.score(), "", reason);
   }
 
-  /** Describes a part of a score that clone or bundle rules set without recording it. */
+  /** The reason for the part of a score that no recorded contribution explains. */
   private String unrecorded(Resource resource, Node node, int total) {
     Resource top = resource.outermost();
     if (node.isReplica() && Math.abs(total) >= Score.INFINITY) {
