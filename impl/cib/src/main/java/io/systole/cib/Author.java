@@ -10,11 +10,11 @@ import java.util.Optional;
  */
 public sealed interface Author {
 
-  /** The authors without a name. */
+  /** The kinds of author that need no further data, such as the id of a resource. */
   enum Simple implements Author {
-    /** Uses Systole's own commands, the console or the API. */
+    /** An administrator who uses Systole's own commands, the console or the API. */
     ADMINISTRATOR,
-    /** Uses Pacemaker's commands. Administrators do that, and so do the hooks of some databases. */
+    /** A caller of Pacemaker's commands: an administrator, or a hook of a database. */
     SCRIPT,
     /** A daemon of the cluster. */
     CLUSTER
@@ -66,7 +66,7 @@ public sealed interface Author {
     return equals(Simple.ADMINISTRATOR) || equals(Simple.SCRIPT);
   }
 
-  /** Reads {@link #text}. A kind that this version does not know counts as no author. */
+  /** Parses the output of {@link #text}; empty for a kind of author unknown to this version. */
   static Optional<Author> parse(String text) {
     List<String> words = Splitter.on(' ').omitEmptyStrings().splitToList(text);
     Optional<String> name = words.stream().skip(1).findFirst().filter(Author::isShort);
@@ -96,7 +96,7 @@ public sealed interface Author {
         .orElse("");
   }
 
-  /** Limits the length of a word of an author. The longest resource id and node name fit. */
+  /** Whether a word of an author's text is short enough. Any resource id or node name is. */
   private static boolean isShort(String word) {
     return word.length() <= 300;
   }

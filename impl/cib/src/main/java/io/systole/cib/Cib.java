@@ -57,7 +57,6 @@ public final class Cib {
     return new Cib(whole, version);
   }
 
-  /** A CIB of version 0.0.0 with nothing in it. */
   public static Cib empty() {
     return EMPTY;
   }
@@ -77,7 +76,6 @@ public final class Cib {
     }
   }
 
-  /** The whole tree. */
   public Element root() {
     return root;
   }
@@ -104,7 +102,6 @@ public final class Cib {
     return section(CibSection.NODES).children("node");
   }
 
-  /** Returns the {@code <node_state>} of a node. */
   public Optional<Element> nodeState(NodeName node) {
     // Try the index first: a remote node's id is its name, and there may be thousands of nodes.
     Element status = status();

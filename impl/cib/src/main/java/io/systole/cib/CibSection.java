@@ -8,7 +8,6 @@ import java.util.function.UnaryOperator;
 
 /** The sections of a CIB that can be queried and changed by name. */
 public enum CibSection {
-  /** The whole CIB. */
   WHOLE(""),
   CONFIGURATION("configuration"),
   CRM_CONFIG("crm_config"),

@@ -60,7 +60,7 @@ public final class EpochCodec {
   }
 
   /**
-   * Reads a number that is not negative.
+   * Reads an attribute as a number that is not negative.
    *
    * @throws CibException if the attribute is missing, negative or not a number
    */

@@ -50,7 +50,6 @@ public record FailCountKey(String resource, String operation) {
                 attribute.substring(prefix.length(), hash), attribute.substring(hash + 1)));
   }
 
-  /** The name of the attribute that holds the count. */
   public String countAttribute() {
     return COUNT + this;
   }

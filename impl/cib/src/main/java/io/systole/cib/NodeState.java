@@ -22,13 +22,13 @@ public record NodeState(Element element) {
   /** The child that has the node's transient attributes. */
   public static final String TRANSIENT = "transient_attributes";
 
-  /** The value of {@link #memberSince} and {@link #controllerSince} if the status has no time. */
+  /** Returned by {@link #memberSince} and {@link #controllerSince} for a missing attribute. */
   public static final long NOT_TOLD = -1;
 
-  /** The attribute of {@code <node_state>} that has {@link #fault}. */
+  /** The name of the {@code <node_state>} attribute that {@link #fault} reads. */
   public static final String FAULT = "systole_fault";
 
-  /** The attribute of {@code <lrm_resources>} that marks a history lost since the node's boot. */
+  /** Set on {@code <lrm_resources>} if the node has lost its history since it booted. */
   public static final String FORGOTTEN = "forgotten";
 
   /** The attribute of a remote node that names the last cluster node to connect to it. */
@@ -37,16 +37,16 @@ public record NodeState(Element element) {
   /** The transient attribute by which a node reports why it can't store the CIB. */
   public static final String DISK_FAULT = "#sick-disk";
 
-  /** The transient attribute that names the operations and commands whose changes wait. */
+  /** The transient attribute that lists operations and commands waiting for a CIB change. */
   public static final String WAITING_CHANGES = "#waiting-changes";
 
   /** The transient attribute that names the configurations that a node has set aside. */
   public static final String SET_ASIDE = "#set-aside";
 
-  /** The attribute of the DC's {@code <node_state>} with the reason why changes are refused. */
+  /** The attribute of the DC's {@code <node_state>} with the reason it refuses CIB changes. */
   public static final String OBSTACLE = "systole_obstacle";
 
-  /** The attribute with the remedy for the {@link #OBSTACLE}. */
+  /** The attribute with advice on how to remove the problem in {@link #OBSTACLE}. */
   public static final String REMEDY = "systole_remedy";
 
   /** The states of all nodes of a whole CIB. */
@@ -144,7 +144,7 @@ public record NodeState(Element element) {
     return !element.attribute("node_fenced", "0").equals("0");
   }
 
-  /** Whether the node may run resources that the cluster started but that no history shows. */
+  /** Whether the node has lost its history, and so may run resources that no entry shows. */
   public boolean hasForgotten() {
     return element.at("lrm", "lrm_resources").filter(all -> all.has(FORGOTTEN)).isPresent();
   }

@@ -3,11 +3,11 @@ package io.systole.cib;
 import java.util.Optional;
 
 /**
- * The node attributes that decide which instance of a clone is promoted.
+ * Names the two node attributes that decide which instance of a clone is promoted.
  *
- * <p>An agent sets the <i>score</i>, which is usually lost when the node's daemons stop. The DC
- * sets the <i>hold</i> if a probe finds a promoted instance without a score. The hold stands in for
- * the score until somebody sets or deletes the score.
+ * <p>An agent sets the <i>score</i>, {@code master-RSC}, which is usually lost when the node's
+ * daemons stop. If a probe finds a promoted instance without a score, the DC sets the <i>hold</i>,
+ * {@code #hold-RSC}. It replaces the missing score until somebody sets or deletes the score.
  */
 public final class PromotionAttributes {
 
@@ -24,12 +24,12 @@ public final class PromotionAttributes {
     return HOLD + resource;
   }
 
-  /** The resource, if the attribute is a score. */
+  /** The RSC of an attribute named {@code master-RSC}; empty for any other name. */
   public static Optional<String> ofScore(String attribute) {
     return after(SCORE, attribute);
   }
 
-  /** The resource, if the attribute is a hold. */
+  /** The RSC of an attribute named {@code #hold-RSC}; empty for any other name. */
   public static Optional<String> ofHold(String attribute) {
     return after(HOLD, attribute);
   }

@@ -26,7 +26,7 @@ public final class UtilizationAttributes {
     return attribute.startsWith(PREFIX) ? attribute.substring(PREFIX.length()) : attribute;
   }
 
-  /** The id of the set that is made for an attribute. */
+  /** The id to give a new set in the status that will store this attribute of a node. */
   public static String setId(String nodeId, String attribute) {
     return "status-" + nodeId + (attribute.startsWith(PREFIX) ? "-utilization" : "");
   }

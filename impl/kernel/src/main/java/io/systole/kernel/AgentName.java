@@ -15,7 +15,6 @@ public record AgentName(String standard, String provider, String type) {
   /** Matches names that cannot escape from an agent folder when used in a path. */
   private static final Pattern SAFE = Pattern.compile("[A-Za-z0-9_@][A-Za-z0-9_.@+-]{0,127}");
 
-  /** An OCF agent. */
   public static AgentName ocf(String provider, String type) {
     return new AgentName("ocf", provider, type);
   }
@@ -35,7 +34,6 @@ public record AgentName(String standard, String provider, String type) {
     return type.equals("remote") && provider.equals("pacemaker") && standard.equals("ocf");
   }
 
-  /** Whether this is a fence agent. */
   public boolean isFenceDevice() {
     return standard.equals("stonith");
   }

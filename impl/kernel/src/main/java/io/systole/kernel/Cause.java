@@ -1,12 +1,12 @@
 package io.systole.kernel;
 
-/** The cause of a step. Together with {@link MessageId}, it orders a trace without a clock. */
+/** The cause of a step. With {@link MessageId}s, it puts traced steps in order without clocks. */
 public sealed interface Cause {
 
-  /** The message whose arrival is the event. */
+  /** The step's event is the arrival of this message. */
   record Received(MessageId message) implements Cause {}
 
-  /** The timer that expired. */
+  /** The step's event is the expiry of this timer. */
   record Fired(String timer) implements Cause {}
 
   /**

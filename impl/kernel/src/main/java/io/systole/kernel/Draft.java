@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A mutable builder for one step of a machine. It is only used inside that machine. */
+/**
+ * Collects the next state and the effects while a machine computes one step. A draft is mutable,
+ * and never leaves its machine.
+ */
 public final class Draft<S, F> {
 
   private final S before;

@@ -42,8 +42,8 @@ public final class Invariants<S> {
   }
 
   /**
-   * Adds conditions that apply to each of many parts of a state. After a step only the changed
-   * parts are checked.
+   * Adds conditions for a state with many like parts, such as the entries of a map. After a step,
+   * they are checked only on the parts that have changed.
    *
    * @param changed a function of the states before and after a step; it returns the later state
    *     without the parts that cannot have broken a condition
@@ -56,7 +56,10 @@ public final class Invariants<S> {
     return new Invariant<>(name, Function.identity(), holds);
   }
 
-  /** A condition on one part of a state. It is not checked if a step keeps the same part object. */
+  /**
+   * A condition on one part of a state. It is skipped after a step that leaves the part the
+   * identical object.
+   */
   public static <S, P> Invariant<S> invariant(
       String name, Function<S, P> part, Predicate<P> holds) {
     return new Invariant<>(name, part, state -> holds.test(part.apply(state)));
@@ -73,7 +76,10 @@ public final class Invariants<S> {
     return brokenIn(all, state, state);
   }
 
-  /** The invariants that a step from the valid state {@code good} to {@code state} has broken. */
+  /**
+   * The invariants that {@code state} breaks. Only what differs from {@code good}, the valid state
+   * before the step, is checked.
+   */
   @SuppressWarnings("ReferenceEquality") // to compare values would cost what is to be saved
   public ImmutableList<String> brokenSince(S good, S state) {
     List<Invariant<S>> concerned = new ArrayList<>(all.size());

@@ -79,7 +79,7 @@ public final class Runner<S, E, F> {
     return new Result<>(step, sends);
   }
 
-  /** The steps of a composed machine's parts are traced before the step of the whole. */
+  /** Runs the machine. For a composed machine, this also traces the steps of its parts. */
   @SuppressWarnings("ReferenceEquality") // whether anybody listens
   private Step<S, F> take(S pre, E event) {
     return trace != Trace.NONE && machine instanceof ComposedMachine<S, E, F> composed

@@ -37,7 +37,7 @@ public enum Task {
   /** A controller leaves the cluster. */
   SHUTDOWN("do_shutdown"),
   CLEAR_FAIL_COUNT("clear_failcount"),
-  /** The DC erases a resource's history on a node that is down. */
+  /** The DC erases from the status a resource's history for a node that is down. */
   DELETE_HISTORY("lrm_delete"),
   /** All probes of a node have ended. Only old graphs have this task. */
   PROBES_DONE("probe_complete"),
@@ -84,17 +84,15 @@ public enum Task {
     return this == RELOAD || this == RELOAD_AGENT;
   }
 
-  /** Whether the task is a stop or a demotion. */
   public boolean takesDown() {
     return this == STOP || this == DEMOTE;
   }
 
-  /** Whether the task can activate or promote the resource on a node, also by migration. */
+  /** Whether the task is a start, a promotion, or one half of a live migration. */
   public boolean activates() {
     return bringsUp() || migrates();
   }
 
-  /** Whether the task is a start or a promotion. */
   public boolean bringsUp() {
     return this == START || this == PROMOTE;
   }

@@ -24,10 +24,10 @@ public record ViewId(long number, NodeName creator, @OmittedIfEmpty long era)
 
   private static final int NUMBER_BITS = Long.SIZE - 1;
 
-  /** The maximum number of digits of era and number together. */
+  /** The maximum length of a text for {@code parse}, which holds both era and number. */
   private static final int MAX_DIGITS = 37;
 
-  /** An id of the first era. */
+  /** An id whose number has never overflowed, so that its {@code era} is 0. */
   public ViewId(long number, NodeName creator) {
     this(number, creator, 0);
   }
@@ -47,7 +47,7 @@ public record ViewId(long number, NodeName creator, @OmittedIfEmpty long era)
             whole.shiftRight(NUMBER_BITS).longValue()));
   }
 
-  /** Era and number as one decimal number. In the first era it is the number itself. */
+  /** The id's number in decimal, including its overflows: {@code era * 2^63 + number}. */
   public String digits() {
     return era == 0
         ? Long.toString(number)

@@ -48,7 +48,7 @@ public final class Accounts {
    */
   public record Group(String name, long id, ImmutableSortedSet<String> members) {}
 
-  /** The functions of {@code grp.h} that jnr-posix lacks. */
+  /** The C functions for group membership ({@code grp.h}) that jnr-posix does not offer. */
   public interface MembershipLibrary {
 
     /** See getgrouplist(3). */

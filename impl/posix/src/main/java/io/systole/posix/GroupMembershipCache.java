@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  */
 public final class GroupMembershipCache {
 
-  /** How long an answer is used. */
+  /** How long the cached groups of a user are used before the system is asked again. */
   public static final Duration KEPT = Duration.ofSeconds(2);
 
   /** How long the system may take to answer. */
@@ -40,7 +40,7 @@ public final class GroupMembershipCache {
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
   private final ExecutorService thread = Threads.kept("memberships", MAX_WAITING);
 
-  /** The groups of a user, if they are known. */
+  /** The result of a lookup: the user's groups, or the reason why they are unknown. */
   public sealed interface Groups {
 
     /**
@@ -54,7 +54,6 @@ public final class GroupMembershipCache {
     record Unknown(String reason) implements Groups {}
   }
 
-  /** Answers which groups a user is in. */
   @FunctionalInterface
   interface Directory {
 
@@ -97,7 +96,7 @@ public final class GroupMembershipCache {
     return groups;
   }
 
-  /** Returns the last result of {@link #of} for a user. Never waits. */
+  /** The cached result of {@link #of} for a user, however old it is. Never asks the system. */
   public Groups last(String user) {
     Answer known = answers.get(user);
     return known == null ? new Groups.Unknown("nobody has asked the system yet") : known.groups();

@@ -11,7 +11,10 @@ import java.util.logging.Logger;
 public final class Halt {
   private Halt() {}
 
-  /** Runs {@code lastWords}, then always halts. Halting needs no thread, memory or disk. */
+  /**
+   * Runs {@code lastWords}, then halts the JVM even if that has thrown. Halting works when no
+   * thread, memory or disk space is left.
+   */
   public static void after(Runnable lastWords, int status) {
     try {
       lastWords.run();

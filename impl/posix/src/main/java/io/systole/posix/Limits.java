@@ -15,7 +15,6 @@ public final class Limits {
 
   private Limits() {}
 
-  /** The resource that a limit applies to. */
   public enum Resource {
     /** The size of a core dump in bytes. */
     CORE,

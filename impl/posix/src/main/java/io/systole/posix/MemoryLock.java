@@ -5,7 +5,10 @@ public final class MemoryLock {
   /** With the value {@code yes}, daemons lock their memory. */
   public static final String VARIABLE = "SYSTOLE_LOCK_MEMORY";
 
-  /** MCL_CURRENT, MCL_FUTURE and MCL_ONFAULT: lock only used pages, as a JVM reserves far more. */
+  /**
+   * Flags of mlockall: MCL_CURRENT, MCL_FUTURE and MCL_ONFAULT. With the last one, a page is locked
+   * only once it is used. A JVM reserves far more memory than it uses.
+   */
   private static final int USED_PAGES = 1 | 2 | 4;
 
   private MemoryLock() {}

@@ -25,7 +25,10 @@ public final class NativeIntCall {
 
   private NativeIntCall() {}
 
-  /** Missing arguments are 0. The caller keeps the memory alive that the arguments point to. */
+  /**
+   * Calls a C function, with 0 for omitted arguments. Memory that an argument points to must stay
+   * allocated until the call returns.
+   */
   public static int call(String name, MemorySegment function, long... arguments) {
     long[] w = Arrays.copyOf(arguments, WORDS);
     try {

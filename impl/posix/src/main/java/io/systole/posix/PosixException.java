@@ -27,7 +27,6 @@ public final class PosixException extends IOException {
     return reason;
   }
 
-  /** Returns the remedy for the administrator. */
   public String remedy() {
     return remedy;
   }

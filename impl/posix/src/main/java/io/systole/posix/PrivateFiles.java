@@ -68,12 +68,10 @@ public final class PrivateFiles {
                 StandardOpenOption.WRITE));
   }
 
-  /** Overwrites a file's content with a text. */
   public static void write(Path file, String text) throws IOException {
     write(file, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Overwrites a file's content with bytes. */
   public static void write(Path file, byte[] content) throws IOException {
     try (OutputStream out = stream(file)) {
       out.write(content);
@@ -231,7 +229,7 @@ public final class PrivateFiles {
         file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /** Corrects a tree of files. It tolerates files that other daemons remove meanwhile. */
+  /** Makes each file of a tree private. Files that other daemons remove meanwhile are ignored. */
   private static final class Correction extends SimpleFileVisitor<Path> {
 
     private final ImmutableList.Builder<String> failures = ImmutableList.builder();

@@ -32,7 +32,7 @@ public final class ProcessExitPoller<K> {
   private final Map<K, Integer> descriptors = new LinkedHashMap<>();
 
   /**
-   * Keeps one descriptor for as long as this process lives.
+   * Opens an eventfd for waking the poller. It stays open for as long as this process lives.
    *
    * @throws IOException if the system can't watch processes
    */
@@ -90,7 +90,8 @@ public final class ProcessExitPoller<K> {
   }
 
   /**
-   * Waits for processes to end, and removes and returns them. It may return early with none.
+   * Waits until watched processes end, stops watching them, and returns their keys. It may return
+   * early with an empty list.
    *
    * @param timeoutMillis the longest wait; negative to wait until a process ends or {@link #wake}
    */

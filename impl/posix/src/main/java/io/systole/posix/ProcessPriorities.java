@@ -17,7 +17,7 @@ public record ProcessPriorities(
     int nice, boolean realTime, int oomScore, String openFiles, String coreBytes) {
   private static final Path SELF = Path.of("/proc/self");
 
-  // Fields of proc_pid_stat(5), counted from the first one after the name.
+  // Indexes into the fields of proc_pid_stat(5); 0 is the field after the process's name.
   private static final int NICE = 16;
   private static final int POLICY = 38;
 

@@ -30,7 +30,7 @@ public record ProcessStatus(
   private static final int MAX_BYTES = 4096;
   private static final int MILLIS_PER_TICK = 10;
 
-  // Indexes of fields, counted from the first field after the name.
+  // Indexes into the fields of proc_pid_stat(5); 0 is the field after the process's name.
   private static final int PARENT = 1;
   private static final int SESSION = 3;
   private static final int USER_TIME = 11;
@@ -39,7 +39,7 @@ public record ProcessStatus(
   private static final int START = 19;
 
   /**
-   * Returns nothing if there is no such process.
+   * Reads the status of a process; empty if there is no such process.
    *
    * @throws IOException if {@code /proc} can't be read
    */
@@ -58,7 +58,10 @@ public record ProcessStatus(
     return Long.parseLong(uptime.substring(0, uptime.indexOf(' ')).replace(".", ""));
   }
 
-  /** The fields after the name, which stands in parentheses and may contain any character. */
+  /**
+   * Splits a line of {@code /proc/PID/stat} into the fields after the process's name. The name
+   * stands in parentheses, and may itself contain any character.
+   */
   static List<String> fields(String line) {
     return Splitter.on(' ').splitToList(line.substring(line.lastIndexOf(')') + 2));
   }

@@ -23,8 +23,8 @@ public final class Signals {
   }
 
   /**
-   * Kills all processes of a group. This ends hung agents, often on an overloaded machine. So it
-   * does not wait for jnr-posix to load, and works even if jnr-posix fails to load.
+   * Kills all processes of a group. It is used on hung agents, often on an overloaded machine, so
+   * it calls C directly: jnr-posix may be slow to load, or fail to load.
    *
    * @param leader the process that leads the group, which may have ended
    * @return whether the group has a process that this user may kill
@@ -58,7 +58,10 @@ public final class Signals {
         "run this as root or as the user of that process");
   }
 
-  /** Numbers below 2 would mean this process's own group, or all processes of the machine. */
+  /**
+   * Checks the id of a process group. To kill(2), group 0 means the caller's own group, and group 1
+   * means all processes of the machine.
+   */
   private static int groupOf(long leader) {
     if (leader <= 1 || leader > Integer.MAX_VALUE) {
       throw new IllegalArgumentException("no process " + leader + " leads a group of its own");

@@ -22,7 +22,7 @@ public final class Spawn {
 
   private static final int O_CLOEXEC = 0x80000;
 
-  /** POSIX_SPAWN_SETSID, and POSIX_SPAWN_SETSIGMASK with the initial mask, which is empty. */
+  /** POSIX_SPAWN_SETSID and POSIX_SPAWN_SETSIGMASK: a new session, and no blocked signals. */
   private static final int FLAGS = 0x80 | 0x08;
 
   /** An upper bound for the size of each of the two structures of {@code posix_spawn}. */
@@ -30,7 +30,7 @@ public final class Spawn {
 
   private static final int STREAMS = 3;
 
-  /** The arguments and then the environment variables, as C strings. */
+  /** The program's arguments and then its environment, as consecutive NUL-terminated strings. */
   private final byte[] texts;
 
   /** The offset of each string. A -1 follows the last argument and the last variable. */
@@ -54,7 +54,10 @@ public final class Spawn {
     arguments = argv.size();
   }
 
-  /** Empty if the system lacks the calls, the path is relative, or a text is invalid in C. */
+  /**
+   * Prepares the start of a program. Empty if the system lacks the required C functions, if the
+   * program's path is relative, or if an argument or variable cannot be passed to C.
+   */
   public static Optional<Spawn> of(List<String> argv, Map<String, String> environment) {
     boolean fits = POSSIBLE && argv.getFirst().startsWith("/");
     List<String> variables = new ArrayList<>(environment.size());

@@ -32,7 +32,7 @@ enum SpawnCalls {
 
   private static final int POLLIN = 1;
 
-  /** The number of this system call on x86-64, ARM, POWER, RISC-V and s390. */
+  /** The system call number of pidfd_open(2) on x86-64, ARM, POWER, RISC-V and s390. */
   private static final int PIDFD_OPEN = 434;
 
   private final long address =

@@ -18,7 +18,7 @@ final class SpawnedProcess extends Process {
   private static final int SIGKILL = 9;
   private static final int SIGNAL_BITS = 0x7f;
 
-  /** The exit code of a child that other code has reaped. It must not look like a success. */
+  /** Reported if other code has reaped the child, so its exit code is lost. It must not be 0. */
   private static final int UNKNOWN_STATUS = 255;
 
   /** A wait checks for an interrupt at least this often. */

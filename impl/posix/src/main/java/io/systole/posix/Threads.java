@@ -51,8 +51,8 @@ public final class Threads {
   }
 
   /**
-   * A pool with a thread for each running task, of which {@code kept} always exist. It throws a
-   * {@link RejectedExecutionException} if the system refuses a further thread.
+   * A pool that runs each task at once on its own thread, and always keeps {@code kept} threads. It
+   * throws a {@link RejectedExecutionException} if the system refuses a further thread.
    */
   public static Executor pool(String name, int kept) {
     return pool(named(name), kept);
@@ -116,7 +116,10 @@ public final class Threads {
     return Thread.ofPlatform().daemon().name(name).factory();
   }
 
-  /** Never fails: an error in a static initializer would make that class unusable forever. */
+  /**
+   * Starts an executor's threads, and only logs a failure. The caller may be a static initializer,
+   * whose class would be unusable forever after an error.
+   */
   private static <T extends ThreadPoolExecutor> T started(T executor) {
     try {
       int _ = executor.prestartAllCoreThreads();

@@ -31,7 +31,7 @@ public final class WatchdogDevice {
   private static final long WDIOC_GETSUPPORT =
       System.getProperty("os.arch", "").startsWith("ppc") ? 0x4028_5700L : 0x8028_5700L;
 
-  /** The size of {@code struct watchdog_info}, which begins with the driver's options. */
+  /** The size of {@code struct watchdog_info}. Only its first field, the options, is read. */
   private static final int INFO_BYTES = 40;
 
   private static final int O_WRONLY = 1;
@@ -163,7 +163,6 @@ public final class WatchdogDevice {
     }
   }
 
-  /** A call of the C library. */
   @FunctionalInterface
   private interface Call {
     int in(Arena arena) throws Throwable;

@@ -11,7 +11,7 @@ import java.nio.file.Path;
  */
 public final class WatchdogDriver {
 
-  /** The option of a driver that stops only after the magic character. */
+  /** The flag of a driver whose timer a close stops only if {@code V} was written before. */
   public static final int WDIOF_MAGICCLOSE = 0x0100;
 
   private static final Path CLASS = Path.of("/sys/class/watchdog");
@@ -40,7 +40,10 @@ public final class WatchdogDriver {
     return neverStops || (options & WDIOF_MAGICCLOSE) != 0;
   }
 
-  /** Refuses a device that stops at every close, and so also when its supervisor dies. */
+  /**
+   * Refuses a watchdog that stops whenever its device is closed. Such a watchdog would not reset
+   * the machine when the supervisor dies.
+   */
   static void requireMagicClose(Path device, int options, boolean neverStops)
       throws PosixException {
     if (!outlivesItsOwner(options, neverStops)) {

@@ -33,7 +33,7 @@ final class AttributeNames {
     return names.length == 0 ? NONE : new AttributeNames(names, NONE.table);
   }
 
-  /** The first {@code count} names, shared with elements that were built just before. */
+  /** A list of the first {@code count} names. An equal list that was built recently is reused. */
   static AttributeNames recent(String[] names, int count) {
     int hash = 0;
     for (int i = 0; i < count; i++) {
@@ -48,7 +48,7 @@ final class AttributeNames {
     return known;
   }
 
-  /** Names that many elements will share, so that a hash table pays off. */
+  /** A list that many elements will share. A long one gets a hash table for its lookups. */
   static AttributeNames shared(List<String> names) {
     String[] copy = names.toArray(new String[0]);
     return copy.length <= FEW ? of(copy) : new AttributeNames(copy, table(copy));

@@ -10,7 +10,6 @@ final class ChildIndex {
   /** The index of the first child per key; its bitwise complement if the key repeats. */
   private final Map<Key, Integer> places = new LinkedHashMap<>();
 
-  /** Identifies a child among its siblings. */
   private record Key(String name, String id) {}
 
   ChildIndex(List<Element> children) {

@@ -29,7 +29,7 @@ final class ChildMerkleTree {
   /** The digest and height of a group of children. */
   private record Sum(Digest digest, int height) {}
 
-  /** Computes the groups. A group whose members are unchanged since {@code earlier} is reused. */
+  /** Builds the tree, and reuses the digest of each group that is the same in {@code earlier}. */
   static ChildMerkleTree of(List<Element> children, @Nullable ChildMerkleTree earlier) {
     int depth = 0;
     for (int count = groups(children.size()); count > 1; count = groups(count)) {
@@ -59,7 +59,7 @@ final class ChildMerkleTree {
     return level == 0 ? children : Arrays.asList(levels[level - 1]);
   }
 
-  /** Whether a group has the identical objects as the same range of {@code others}. */
+  /** Whether a group's members are the same objects as those at its indexes in {@code others}. */
   @SuppressWarnings("ReferenceEquality") // equality would compute the digests
   private boolean hasGroupOf(List<?> others, int level, int group) {
     if (level >= levels.length) {
@@ -78,7 +78,10 @@ final class ChildMerkleTree {
     return true;
   }
 
-  /** The indexes of the children in groups that differ. Both must have as many children. */
+  /**
+   * The indexes of all children in the groups whose digest differs in {@code others}. Both trees
+   * must have the same number of children.
+   */
   ImmutableList<Integer> differing(ChildMerkleTree others) {
     ImmutableList.Builder<Integer> places = ImmutableList.builder();
     differing(others, levels.length - 1, 0, places);

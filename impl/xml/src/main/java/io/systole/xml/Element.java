@@ -38,8 +38,8 @@ public final class Element {
   private volatile @Nullable Digest digest;
   private volatile int height;
 
-  // Caches for elements with many children. An edit passes them to the new element, which updates
-  // the outdated group digests only when it needs them.
+  // Caches, used only with many children. An edited copy inherits them, and recomputes outdated
+  // digests in the Merkle tree only when it needs them.
   private volatile @Nullable ChildMerkleTree many;
   private volatile @Nullable ChildIndex index;
 
@@ -82,7 +82,6 @@ public final class Element {
     return name;
   }
 
-  /** Whether this element's name is {@code other}. */
   public boolean is(String other) {
     return name.equals(other);
   }
@@ -241,7 +240,6 @@ public final class Element {
     return known;
   }
 
-  /** A copy of the attribute names. */
   String[] attributeNames() {
     return names.toArray();
   }
@@ -377,7 +375,6 @@ public final class Element {
     return Xml.write(this);
   }
 
-  /** Makes an element step by step. */
   public static final class Builder {
 
     private final String name;

@@ -8,7 +8,6 @@ public final class RequiredAttributes {
 
   private RequiredAttributes() {}
 
-  /** The value of an attribute. */
   public static String text(Element element, String attribute) {
     return element
         .attribute(attribute)
@@ -40,7 +39,6 @@ public final class RequiredAttributes {
     };
   }
 
-  /** The only child. */
   public static Element onlyChild(Element element) {
     if (element.children().size() != 1) {
       throw new IllegalArgumentException(

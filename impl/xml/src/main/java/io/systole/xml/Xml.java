@@ -107,8 +107,8 @@ public final class Xml {
   }
 
   /**
-   * The tree as Pacemaker writes it: indented, without a declaration, and with each text that is a
-   * document itself in a CDATA section.
+   * Writes a tree as Pacemaker does: indented, and without a declaration. Text that is itself an
+   * XML document is put into a CDATA section.
    */
   public static String writeBare(Element root) {
     StringBuilder out = new StringBuilder();

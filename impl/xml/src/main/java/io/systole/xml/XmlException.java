@@ -16,7 +16,6 @@ public final class XmlException extends Exception {
     this.column = column;
   }
 
-  /** The line, the column and the reason. */
   @Override
   public String getMessage() {
     return "line " + line + ", column " + column + ": " + reason;

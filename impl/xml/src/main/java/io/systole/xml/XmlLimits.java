@@ -10,9 +10,9 @@ package io.systole.xml;
  */
 public record XmlLimits(int maxBytes, int maxDepth, int maxAttributes, int maxElements) {
 
-  /** For files that an administrator names. */
+  /** The limits for XML files, such as a stored CIB or a file that an administrator names. */
   public static final XmlLimits FILE = new XmlLimits(512 << 20, 256, 1024, 8_000_000);
 
-  /** For messages from other processes. */
+  /** The limits for messages from other processes. */
   public static final XmlLimits MESSAGE = new XmlLimits(64 << 20, 256, 1024, 1_000_000);
 }

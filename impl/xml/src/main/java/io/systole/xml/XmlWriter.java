@@ -12,7 +12,7 @@ final class XmlWriter {
 
   private XmlWriter() {}
 
-  /** Writes the text of {@link #compact}. */
+  /** Writes the same text as {@link #compact}, but in pieces, to save memory. */
   static void inPieces(Element element, Writer out) throws IOException {
     StringBuilder piece = new StringBuilder();
     if (element.size() <= PIECE_ELEMENTS) {
@@ -78,7 +78,7 @@ final class XmlWriter {
     out.append('\n');
   }
 
-  /** Whether the text is a document that fits in CDATA: no end marker, no carriage return. */
+  /** Whether an element's text looks like XML, and has no CDATA end marker or carriage return. */
   private static boolean isQuotableDocument(Element element) {
     String text = element.text();
     return element.children().isEmpty()
@@ -130,7 +130,7 @@ final class XmlWriter {
       case '<' -> "&lt;";
       case '>' -> "&gt;";
       case '"' -> attribute ? "&quot;" : null;
-      // A parser folds these into spaces in an attribute, and a carriage return anywhere.
+      // Unescaped, a parser would turn these into spaces in an attribute, and alter \r in text too.
       case '\n' -> attribute ? "&#10;" : null;
       case '\t' -> attribute ? "&#9;" : null;
       case '\r' -> "&#13;";

@@ -36,7 +36,6 @@ public record AccessTree(Element element, Access access, ImmutableList<AccessTre
     };
   }
 
-  /** Returns the descendant at a path of child indexes. */
   public AccessTree at(List<Integer> indexes) {
     AccessTree here = this;
     for (int index : indexes) {

@@ -61,7 +61,6 @@ public final class Acl {
     return Optional.of(new Acl(permissions.build()));
   }
 
-  /** The permissions of one {@code <acl_role>}. */
   public static Acl ofRole(Element role) {
     return new Acl(permissions(role));
   }

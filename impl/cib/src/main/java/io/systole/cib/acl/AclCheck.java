@@ -129,7 +129,10 @@ final class AclCheck {
     return below(gone, AclCheck::deleted);
   }
 
-  /** An element with no attribute but its id may be created as the parent of writable elements. */
+  /**
+   * Finds a new element that the user may not create. An element with children and with no
+   * attribute but its id needs no right: it only serves as the parent of writable elements.
+   */
   private static Optional<String> created(Held made) {
     Element element = made.element();
     boolean scaffold =

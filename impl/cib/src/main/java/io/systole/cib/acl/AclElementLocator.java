@@ -9,14 +9,14 @@ import java.util.Optional;
  * for elements that do not exist yet.
  *
  * @param tree the tree after the missing elements were added
- * @param places the path of each part's innermost element, as child indexes from the root down
+ * @param places the path of each located element, as child indexes from the root down
  */
 record AclElementLocator(Element tree, ImmutableList<ImmutableList<Integer>> places) {
 
   /**
-   * A tree, and the path to one of its elements.
+   * A tree, and the path of child indexes to an element that was located in it.
    *
-   * @param grown whether the element had to be added
+   * @param grown whether that element was missing, and had to be added to the tree
    */
   private record Placed(Element tree, ImmutableList<Integer> place, boolean grown) {
 
@@ -28,10 +28,7 @@ record AclElementLocator(Element tree, ImmutableList<ImmutableList<Integer>> pla
     }
   }
 
-  /**
-   * @param parts chains of nested elements, each from a child of the root down to the element to
-   *     locate
-   */
+  /** @param parts the elements to locate, each nested in its ancestors below the root */
   static AclElementLocator of(Element root, ImmutableList<Element> parts) {
     Element tree = root;
     ImmutableList.Builder<ImmutableList<Integer>> places = ImmutableList.builder();
@@ -58,7 +55,7 @@ record AclElementLocator(Element tree, ImmutableList<ImmutableList<Integer>> pla
     return inner.within(here.plus(bare), index);
   }
 
-  /** Finds the element that matches the part. An element with an id may lie at any depth. */
+  /** Searches the children for {@code part}, and all deeper levels too if it has an id. */
   private static Optional<Placed> inside(Element here, Element part) {
     for (int i = 0; i < here.children().size(); i++) {
       Element child = here.children().get(i);

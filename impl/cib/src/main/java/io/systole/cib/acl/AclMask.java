@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Hides the values of a tree and leaves its shape, so that a change of the copy can be carried over
- * to the tree itself.
+ * Makes a copy of a tree that has all elements, but not the values that a user may not read. The
+ * user's edits are applied to this masked copy, and then carried over to the real tree.
  */
 public final class AclMask {
 
@@ -32,9 +32,9 @@ public final class AclMask {
   }
 
   /**
-   * Applies a change of the masked copy to the real tree.
+   * Applies the differences between the masked copy and {@code changed} to the real tree.
    *
-   * @return empty if the change writes attributes or text that may not be written
+   * @return empty if they include attributes or text that the user may not write
    */
   public Optional<Element> carriedOver(Element changed) {
     return carriedOver(new Pair(real, copy, rights, rights.of(Right.DENY)), changed);

@@ -15,9 +15,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Hides the ledger's entries and claims about a hidden resource or node. A resource counts as
- * hidden if its definition or history is hidden, and a node if its state is hidden. This is needed
- * because access lists written for Pacemaker do not name the ledger.
+ * Hides from a user the ledger's entries and claims about resources or nodes that the user may not
+ * read. That is a resource whose definition or history is hidden, or a node whose state is hidden.
+ * This is needed because access lists written for Pacemaker do not name the ledger.
  */
 final class LedgerRights {
   private static final Pattern INSTANCE = Pattern.compile(":\\d+$");
@@ -101,7 +101,10 @@ final class LedgerRights {
     return ImmutableList.<Integer>builder().addAll(path).add(child).build();
   }
 
-  /** Whether no value names a hidden resource. Notification variables list whole groups. */
+  /**
+   * Whether an entry's variables name no hidden resource. Those of a notification list all members
+   * of a group, so they may name other resources than the entry itself.
+   */
   private boolean allowsMeta(Element meta) {
     return meta.attributes().values().stream()
         .flatMap(Splitter.on(' ')::splitToStream)

@@ -43,7 +43,6 @@ final class Rights {
     return right;
   }
 
-  /** Returns the permissions on the child at {@code index} and its descendants. */
   Rights child(int index) {
     return Optional.ofNullable(children.get(index)).orElse(NONE);
   }

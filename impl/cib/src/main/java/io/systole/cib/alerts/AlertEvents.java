@@ -91,7 +91,7 @@ public final class AlertEvents {
             number(executed, "exec-time")));
   }
 
-  /** Whether a report is that this node was fenced. Other nodes have already sent that alert. */
+  /** Whether the fencer reports a fencing of this node. Other nodes have sent that alert. */
   public static boolean isOwnLoss(Element fenced, NodeName self) {
     return NodeName.same(fenced.attribute("target", ""), self.value())
         && fenced.attribute("status", "").equals("ok")
@@ -150,7 +150,7 @@ public final class AlertEvents {
     return events.build();
   }
 
-  /** Made-up events of each kind, for tests of an alert. None reports a failure. */
+  /** One made-up event of each kind, to test an alert with. None of them reports a failure. */
   public static ImmutableList<AlertEvent> samples(String node, Cib cib) {
     return ImmutableList.of(
         new AlertEvent.NodeChanged(node, id(cib, node), true),

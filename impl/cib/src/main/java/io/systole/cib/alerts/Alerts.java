@@ -36,11 +36,6 @@ public final class Alerts {
     this.input = sets.at(nowEpochSeconds);
   }
 
-  /**
-   * Reads the alerts of a CIB.
-   *
-   * @param nowEpochSeconds the moment for which rules are evaluated
-   */
   public static Alerts of(Cib cib, long nowEpochSeconds) {
     return new Alerts(cib, nowEpochSeconds);
   }
@@ -50,7 +45,7 @@ public final class Alerts {
     return alerts.stream().map(Element::id).collect(ImmutableList.toImmutableList());
   }
 
-  /** Whether any alert selects attribute changes. By default, alerts do not receive them. */
+  /** Whether any alert asks for changes of node attributes, which are not sent by default. */
   public boolean selectAttributes() {
     return alerts.stream().anyMatch(alert -> alert.at("select", SELECT_ATTRIBUTES).isPresent());
   }
@@ -67,7 +62,7 @@ public final class Alerts {
   }
 
   /**
-   * The calls that test one alert, even if the alert is disabled.
+   * The agent calls that send a test event to one alert, even if the alert is disabled.
    *
    * @param events sample events; the first event that the alert selects is used
    * @return empty if no alert has this id

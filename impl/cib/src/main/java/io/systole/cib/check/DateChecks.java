@@ -87,7 +87,6 @@ final class DateChecks {
                         lenientFormat("write a number or a range %s", allowed)))));
   }
 
-  /** The allowed values of one date field. */
   private record Range(long least, long greatest) {
 
     /** Whether the text is a number or an ascending range within these bounds. */

@@ -93,7 +93,10 @@ final class FailureOptionChecks {
     }
   }
 
-  /** Checks only operations that a rule names. Other defaults apply only where possible. */
+  /**
+   * Checks a set of {@code op_defaults} against the operations that its rule names. A set that
+   * names none is not checked: its options apply only to the operations that support them.
+   */
   private void defaults(TreeCursor place) {
     Map<String, String> values = new LinkedHashMap<>(ImmutableMap.of("role", "promoted"));
     values.putAll(configuration.get().sets().values(place.element()));

@@ -64,7 +64,10 @@ final class Hints {
                 date -> !Dates.parse(date).equals(Dates.parse(date, 0, ZoneOffset.ofHours(1))));
   }
 
-  /** Skips the sets of agents, and likely typos, which {@link OptionChecks} reports. */
+  /**
+   * Whether a pair in {@code cib-bootstrap-options} is no known option. Other sets may belong to
+   * agents. Likely typos do not count, because {@link OptionChecks} reports them.
+   */
   private static boolean isUnknownOption(TreeCursor place) {
     String name = place.element().attribute("name", "");
     return !name.isEmpty()

@@ -80,7 +80,6 @@ public final class IdChecks {
     return ImmutableList.copyOf(identities.findings);
   }
 
-  /** Whether an element's {@code id} refers to another element. */
   static boolean isReference(Element element) {
     return REFERRING_BY_ID.contains(element.name());
   }

@@ -91,7 +91,7 @@ final class OptionChecks {
             "write " + option.get().facts().allowed()));
   }
 
-  /** Reports only likely typos, since users and agents keep own values among the options. */
+  /** Warns of an unknown option if it is a likely typo. Users and agents add own names too. */
   private void unknown(TreeCursor place, OptionScope scope, String name) {
     Optional<String> near = SpellingSuggestions.suggest(name, scope.names().keySet());
     boolean ours =

@@ -49,7 +49,7 @@ public final class StructureChecks {
    */
   public static ImmutableList<Finding> check(Element cib) {
     StructureChecks structure = new StructureChecks(cib);
-    // The schema decides whether a tag may name a missing element.
+    // Allow a tag to name a missing element here. The schema check decides whether it may.
     structure.findings.addAll(IdChecks.check(cib, true));
     TreeCursor.walk(cib, structure::check);
     return ImmutableList.copyOf(structure.findings);
@@ -197,7 +197,7 @@ public final class StructureChecks {
                 "write a whole number, INFINITY or -INFINITY"));
   }
 
-  /** A level may name a missing device: the fencer then goes on with the next level. */
+  /** Does not check that the devices exist: if one is missing, the fencer tries the next level. */
   private void fencingLevel(TreeCursor place) {
     Element level = place.element();
     require(place, "id", "index", "devices");

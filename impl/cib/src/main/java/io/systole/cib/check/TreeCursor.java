@@ -35,7 +35,6 @@ final class TreeCursor {
     return ImmutableList.copyOf(path);
   }
 
-  /** Whether the current element has an ancestor with this name. */
   boolean isIn(String name) {
     return path.subList(0, path.size() - 1).stream().anyMatch(around -> around.is(name));
   }

@@ -14,7 +14,6 @@ public record UnpromotableClone(Element collective, Element primitive) {
   private static final ImmutableSet<String> WITHOUT_ROLES =
       ImmutableSet.of("systemd", "lsb", "service", "stonith");
 
-  /** Finds all unpromotable clones of a whole CIB. */
   public static ImmutableList<UnpromotableClone> all(Element cib) {
     AttributeSets sets = new AttributeSets(cib);
     return cib.at("configuration", "resources").stream()

@@ -22,10 +22,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * The record of the author of each part of a configuration. The record is a set of cluster
- * properties, so it changes atomically with the parts, and older versions store it unread. The CIB
- * manager writes the record. An entry from a client counts only for a part that the same change
- * adds.
+ * Records who wrote each part of a configuration, such as an {@code <nvpair>} or a constraint. The
+ * record is a set of cluster properties, so it changes atomically with the parts, and older
+ * versions store it unread. The CIB manager writes the record. It accepts an entry from a client
+ * only for a part that the same change adds.
  *
  * <p>An administrator's part is listed only if its name suggests another author. So a cluster whose
  * agents write nothing usually has no record. See docs/adr/0067.
@@ -79,7 +79,7 @@ public final class Authors {
             : new CibEdit.Replace(Parts.PROPERTIES, wanted.get()));
   }
 
-  /** Whether a user's view of a CIB shows a part, but hides the entry with the part's author. */
+  /** Whether a user can see a setting or constraint, but not the record of who wrote it. */
   public static boolean areHidden(Element wholeCib, Element seenCib) {
     Element seen = ConfigurationFile.configuration(seenCib);
     Set<String> hidden =
@@ -97,7 +97,6 @@ public final class Authors {
     return ImmutableSortedMap.copyOfSorted(authors);
   }
 
-  /** A configuration without the record of authors. */
   static Element without(Element configuration) {
     return set(configuration).isEmpty()
         ? configuration
@@ -108,7 +107,8 @@ public final class Authors {
   }
 
   private SortedMap<String, Author> record(Optional<Author> author) {
-    // A takeover copies a whole configuration, with the values of agents, into an empty cluster.
+    // A takeover from Pacemaker copies a whole configuration into an empty cluster. The copy
+    // includes values that agents wrote, so the copying script is not recorded as their author.
     boolean copies = author.equals(Optional.of(Author.Simple.SCRIPT)) && !oldOwners.hasResources();
     MovedParts moved = new MovedParts(oldParts, oldOwners, newParts);
     SortedMap<String, Author> record = new TreeMap<>();
@@ -134,8 +134,8 @@ public final class Authors {
   }
 
   /**
-   * The author of a part that returns with an older copy of the configuration, such as a shadow
-   * CIB. The part keeps its author, so a temporary change in that copy is undone again.
+   * The author that the change itself records for a new part, as when a shadow CIB is committed.
+   * That author is kept, so a temporary change that comes back with an old copy is undone again.
    */
   private Optional<Author> broughtAlong(Part part) {
     return oldParts.get(part.key()).isEmpty() && oldOwners.author(part).isEmpty()
@@ -143,16 +143,19 @@ public final class Authors {
         : Optional.empty();
   }
 
-  /** False for the copy of a group that no longer exists. An administrator must resolve that. */
+  /**
+   * Whether the cluster can remove this temporary element. It cannot remove the copy of a group
+   * whose original no longer exists; an administrator must resolve that.
+   */
   private boolean canBeUndone(Part part) {
     return TemporaryChanges.isTemporary(part.element()) && !stranded.get().contains(part.name());
   }
 
-  /** The author to record for a part that {@code author} wrote; empty to keep the earlier one. */
+  /** The author to record after {@code author} wrote a part; empty to keep the earlier author. */
   private Optional<Author> writer(Part part, Author author) {
     if (oldOwners.author(part).filter(Author.Command.class::isInstance).isPresent()
         && !(author instanceof Author.Command)) {
-      // A temporary change still has to end with its command.
+      // Keep the command as the author, so that the element is still removed when it ends.
       return Optional.empty();
     }
     Optional<Author> administrator =
@@ -168,14 +171,20 @@ public final class Authors {
     };
   }
 
-  /** Whether the part belongs to a new element. Such settings are exported with the element. */
+  /**
+   * Whether the part is a setting of an element that the same change has created, such as a new
+   * resource. Such settings are exported with their element.
+   */
   private boolean belongsToNewElement(Part part) {
     int slash = part.holder().indexOf('/');
     String id = part.holder().substring(slash + 1);
     return slash >= 0 && !part.isOfNode() && !oldIds.get().contains(id);
   }
 
-  /** The part's author before the change, even if a new resource makes its name an agent's. */
+  /**
+   * The author of a part before the change. An administrator stays the author even if the change
+   * adds a resource that makes the part's name look like an attribute of its agent.
+   */
   private Optional<Author> earlier(String key) {
     return oldParts.get(key).stream()
         .findFirst()

@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
 
   /**
-   * Undoes the change in the current CIB {@code now}.
+   * Computes the current CIB {@code now} without one earlier change.
    *
-   * @param before the CIB just before the change
-   * @param after the CIB just after the change
+   * @param before the CIB just before that change
+   * @param after the CIB just after that change
    */
   public static ChangeUndo of(Element before, Element after, Element now) {
     Set<String> conflicts = new TreeSet<>();
@@ -34,8 +34,8 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
   }
 
   /**
-   * An export with all sections, also empty ones. Otherwise a change that has added the first
-   * object of a section would conflict with each later object there.
+   * Exports a CIB with all sections, also empty ones. Otherwise undoing the first object of a
+   * section would remove the whole section, and conflict with each object added to it later.
    */
   private static Element file(Element cib) {
     Element file = ConfigurationFile.exported(cib);
@@ -90,7 +90,7 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
       return before;
     }
     Element any = now.or(() -> before).orElseThrow();
-    // A set is created and removed with its pairs, so merge it pair by pair, unless it has a rule.
+    // A set exists only to hold its pairs, so undo each pair singly, unless the set has a rule.
     boolean container =
         (Equivalence.isSet(any) || any.is("operations") || any.is("node"))
             && Stream.of(before, after, now)
@@ -106,7 +106,8 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
   }
 
   /**
-   * Restores the earlier order unless a later change moved a key. New keys keep their neighbour.
+   * The order of the children after the undo: the order of {@code before}, unless a later change
+   * has moved a child. A child that this order lacks is put behind its former predecessor.
    */
   private static List<String> order(Set<String> before, Set<String> after, Set<String> now) {
     boolean unmoved =

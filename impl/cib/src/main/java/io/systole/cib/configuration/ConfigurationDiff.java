@@ -33,7 +33,6 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
 
   private static final int MAX_SUMMARY_CHARS = 160;
 
-  /** How an object differs. */
   public enum Kind {
     ADDED,
     REMOVED,
@@ -53,7 +52,6 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
 
   private record Name(String type, String id) {}
 
-  /** Compares the configurations of two CIBs. */
   public static ConfigurationDiff between(Element before, Element after) {
     Element was = Authors.without(ConfigurationFile.configuration(before));
     Element is = Authors.without(ConfigurationFile.configuration(after));
@@ -167,7 +165,7 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
         : Optional.of(new Item(Kind.CHANGED, type, "", ImmutableList.of(detail)));
   }
 
-  /** The ids of a section in their order, limited to the ids that {@code other} has too. */
+  /** The ids of a section's objects in document order, without those that {@code other} lacks. */
   private static String order(Element configuration, Element other, String section) {
     Set<String> common = new TreeSet<>();
     ConfigurationFile.objects(other, section).forEach(object -> common.add(object.id()));

@@ -71,7 +71,7 @@ public final class ConfigurationEdits {
         Sets.symmetricDifference(
                 ImmutableSet.copyOf(old.values()), ImmutableSet.copyOf(young.values()))
             .size();
-    // Each edit searches its section, so many of them cost more than one replacement.
+    // Each edit searches the section, so replacing the section is cheaper than many edits.
     if (!appends
         || touched > MAX_SINGLE_EDITS
         || old.size() < before.children().size()
@@ -93,7 +93,7 @@ public final class ConfigurationEdits {
   }
 
   /**
-   * Edits only the innermost parts that differ, so that parts hidden from the user are kept.
+   * Edits only the innermost elements that differ, so that elements hidden from the user stay.
    *
    * @param placed a function that wraps a fragment in the start tags of its ancestors
    */
@@ -128,14 +128,14 @@ public final class ConfigurationEdits {
   }
 
   /**
-   * Whether a merge can make the change. A merge only sets attributes and appends children, and
-   * matches a child by id, or else by name.
+   * Whether {@code CibEdit.Modify} edits can turn {@code before} into {@code after}. Such a merge
+   * only sets attributes and appends children, and matches a child by id, or else by name.
    */
   private static boolean isMergeable(Element before, Element after) {
     Map<Element, Element> old = byStartTag(before);
     Map<Element, Element> young = byStartTag(after);
     MapDifference<Element, Element> parts = Maps.difference(old, young);
-    // A merge would interpret value="value++" as an increment.
+    // CibEdit.Modify would read an attribute such as value="value++" as an increment.
     return after.attributes().keySet().containsAll(before.attributes().keySet())
         && after.attributes().entrySet().stream()
             .noneMatch(one -> one.getValue().startsWith(one.getKey() + "+"))

@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A configuration as a file: it has a stable order, and lacks the parts that the cluster, agents
- * and other programs keep. See docs/operate/configuration.md.
+ * Exports a configuration as a file with a stable order. The file omits the settings and
+ * constraints that the cluster, agents and other programs own. See docs/operate/configuration.md.
  */
 public final class ConfigurationFile {
 
@@ -56,14 +56,14 @@ public final class ConfigurationFile {
         cib, (part, owner) -> owner == Owner.PROGRAM && !references.isReferenced(part.element()));
   }
 
-  /** The file for a CIB, without any value that an agent may have written. */
+  /** Exports a configuration without any value that an agent or program may have written. */
   public static Element ofAdministrators(Element cib) {
     return file(cib, (_, owner) -> mayBeOfProgram(owner));
   }
 
   /**
-   * Whether two CIBs are equal in all parts that administrators own. {@code otherCib} is the later
-   * CIB. A part that a program has written is ignored, even if an administrator owned it before.
+   * Whether two CIBs are equal in all settings that administrators own. A setting that a program
+   * owns in {@code otherCib}, the later CIB, is ignored, even if an administrator owned it before.
    */
   public static boolean same(Element oneCib, Element otherCib) {
     Element one = configuration(withoutCommands(oneCib));
@@ -126,7 +126,7 @@ public final class ConfigurationFile {
     return TemporaryChanges.undone(cib, TemporaryChanges.byCommand(cib)::containsValue);
   }
 
-  /** Whether the cluster rewrites or removes a set. A setting in such a set would be lost. */
+  /** Whether the cluster itself rewrites or removes this set, so a user's pair would be lost. */
   public static boolean isSetOfCluster(Element set) {
     return TemporaryChanges.isTemporary(set)
         || set.id().equals(Authors.SET)

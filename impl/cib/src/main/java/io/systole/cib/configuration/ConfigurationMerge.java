@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Replaces the configuration of a CIB with a wanted configuration. The version, the status and the
- * parts that programs own are kept, and so is each element that already has the wanted effect.
+ * Replaces the configuration of a CIB with a wanted one, such as that of a file. It keeps the
+ * version, the status, the settings that programs own, and elements equivalent to wanted ones.
  */
 public final class ConfigurationMerge {
 
@@ -42,7 +42,8 @@ public final class ConfigurationMerge {
   private final Equivalence equivalence;
 
   /**
-   * @param addsNodes whether to add new cluster nodes, which a running cluster would fence
+   * @param addsNodes whether to add cluster nodes that only the wanted CIB has. A running cluster
+   *     would fence such nodes
    */
   public ConfigurationMerge(Element cib, Element wantedCib, boolean addsNodes) {
     this.cib = cib;
@@ -60,13 +61,13 @@ public final class ConfigurationMerge {
   /** The CIB with the wanted configuration and schema; the unchanged CIB if nothing differs. */
   public Element merged() {
     Element merged = merge(true);
-    // If a kept element's id collides with an id in the file, merge again without keeping.
+    // Keeping the old form of equivalent elements can duplicate ids. Then take the wanted form.
     Element result = duplicateIds(merged) > duplicateIds(wanted) ? merge(false) : merged;
     Element root = wantedCib.attribute(SCHEMA).map(schema -> cib.with(SCHEMA, schema)).orElse(cib);
     return result.equals(current) ? root : ConfigurationFile.withConfiguration(root, result);
   }
 
-  /** One note per part that is kept although it differs from the wanted configuration. */
+  /** A message for each setting or constraint that the merge has left other than wanted. */
   public ImmutableList<String> notes(Element merged) {
     Parts result = new Parts(configuration(merged));
     return result.keys().stream()
@@ -95,7 +96,7 @@ public final class ConfigurationMerge {
         .map(_ -> part.words() + " keeps its present value" + reason);
   }
 
-  /** The CIB with the members that a command has set aside put back into their groups. */
+  /** The CIB with members that a command moved into a group's copy put back into the group. */
   private static Element withWholeGroups(Element cib) {
     Collection<String> owned = TemporaryChanges.byCommand(cib).values();
     Set<String> copies = new TreeSet<>();
@@ -103,14 +104,14 @@ public final class ConfigurationMerge {
     return TemporaryChanges.undone(cib, id -> copies.contains(id) && owned.contains(id));
   }
 
-  /** Whether a part keeps its current state in the cluster, regardless of the file. */
+  /** Whether the merge leaves a setting or constraint as it is now, whatever the file has. */
   private boolean stays(Part part) {
     List<Part> own = present.get(part.key());
     if (own.isEmpty()) {
       return isOfProgramInFile(part) && !equivalence.isReferenced(part.element());
     }
     boolean named = !given.get(part.key()).isEmpty();
-    // An export has epoch 0 and may omit parts. A CIB from a backup or the history is complete.
+    // An exported file has epoch 0 and may omit settings. A backup or an old version is complete.
     boolean complete = !wantedCib.attribute("epoch", "0").equals("0");
     return switch (presentOwners.of(own.getFirst())) {
       case ADMINISTRATOR -> false;
@@ -120,7 +121,10 @@ public final class ConfigurationMerge {
     };
   }
 
-  /** Whether a program owns a part of the file. In an export, only reserved names count. */
+  /**
+   * Whether a program owns a part of the wanted CIB. In an exported file, a part without a recorded
+   * author counts only if its name is reserved for the cluster or DRBD.
+   */
   private boolean isOfProgramInFile(Part part) {
     boolean exported = wantedCib.attribute("epoch").equals(Optional.of("0"));
     return (exported && givenOwners.author(part).isEmpty())
@@ -158,9 +162,7 @@ public final class ConfigurationMerge {
         .toList();
   }
 
-  /**
-   * @param own the section's current objects, without the parts for which {@code stays} holds
-   */
+  /** @param own the section's current objects, without the parts that the merge must not change */
   private List<Element> mergeSection(
       String name, List<Element> own, List<Element> goal, boolean keepsEquivalents) {
     List<Element> whole = objects(current, name);

@@ -40,7 +40,7 @@ public final class Equivalence {
 
   private final Set<String> referenced = new TreeSet<>();
 
-  /** An id is significant if one of these configurations refers to it. */
+  /** @param configurations those to compare; an id is not ignored if one of them refers to it */
   public Equivalence(Element... configurations) {
     Stream.of(configurations)
         .flatMap(Element::descendants)
@@ -57,14 +57,12 @@ public final class Equivalence {
     return one.equals(other) || essence(one).equals(essence(other));
   }
 
-  /** The element without anything that has no effect. */
+  /** The element in a normal form: sorted, and without empty sets and ids that have no effect. */
   Element essence(Element element) {
     return essence(element, false);
   }
 
-  /**
-   * @param hasSibling whether a sibling has the same name; the id of a set then orders the sets
-   */
+  /** @param hasSibling whether a sibling has the same tag. A set's id then decides precedence */
   private Element essence(Element element, boolean hasSibling) {
     List<Element> children = element.children().stream().filter(child -> !isEmpty(child)).toList();
     Set<String> kinds = new TreeSet<>();
@@ -83,7 +81,10 @@ public final class Equivalence {
             .toList());
   }
 
-  /** The sort is stable, so members, operations and sets of one kind keep their order. */
+  /**
+   * Orders children by tag, and pairs by name. Members, operations and sets of one kind get equal
+   * keys, so the stable sort keeps their order.
+   */
   private static String sortKey(Element parent, Element child) {
     if (parent.is("rule") || isResource(child)) {
       return "";

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Adapts the constraints that programs own to a new configuration. If a group or clone is removed
- * and its primitives remain, the constraint is redirected to their new top-level resource. If the
- * primitives are removed too, the constraint is removed.
+ * Adapts the constraints that programs own when an administrator replaces the configuration. If a
+ * constraint names a removed group or clone whose primitives remain, it is redirected to their new
+ * top-level resource. If the primitives are removed too, the constraint is removed.
  */
 final class KeptConstraints {
 
@@ -38,7 +38,7 @@ final class KeptConstraints {
     }
   }
 
-  /** Returns {@code after} with the kept constraints adapted, so that no reference dangles. */
+  /** Returns {@code after}, where no constraint among {@code kept} names a removed resource. */
   static Element fitted(Element before, Element after, List<Part> kept) {
     Set<String> ids = new TreeSet<>();
     kept.stream()
@@ -74,7 +74,7 @@ final class KeptConstraints {
         : Optional.of(result.withChildren(children));
   }
 
-  /** The id that replaces {@code id}; empty if nothing of that resource is left. */
+  /** The id that a constraint must name in place of {@code id}; empty if the resource is gone. */
   private String successor(String id) {
     return outermost.containsKey(id)
         ? id

@@ -8,13 +8,13 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Finds the parts with a recorded author that a change has only moved to another resource.
- * Renaming, grouping and cloning move parts without writing anything new.
+ * Finds the settings and constraints that a change has only moved to another resource, so that they
+ * keep their recorded author. Renaming, grouping and cloning cause such moves.
  */
 final class MovedParts {
   private final Ownership owners;
 
-  /** The parts with a recorded author that the change has altered or removed, by their shape. */
+  /** The altered or removed parts with a recorded author, by the result of {@code shape}. */
   private final ListMultimap<Element, Part> former =
       MultimapBuilder.linkedHashKeys().arrayListValues(1).build();
 
@@ -28,7 +28,7 @@ final class MovedParts {
     }
   }
 
-  /** The author of the old part that was moved to become {@code part}; empty if none was. */
+  /** If {@code part} was only moved here, its author at the old place; otherwise empty. */
   Optional<Author> author(Part part) {
     return former.get(shape(part)).stream()
         .filter(old -> part.isPair() ? !old.key().equals(part.key()) : isSuccessor(old, part))
@@ -36,7 +36,10 @@ final class MovedParts {
         .flatMap(owners::author);
   }
 
-  /** Whether the ids match. A group member's copy has a suffix; a ban's id names the resource. */
+  /**
+   * Whether a constraint's id is the old one, or was derived from it for the new resource: by a
+   * suffix, as in the copy for a group member, or by replacing the resource's name, as in a ban.
+   */
   private static boolean isSuccessor(Part old, Part part) {
     String from = old.element().attribute("rsc", "");
     String to = part.element().attribute("rsc", "");
@@ -45,7 +48,10 @@ final class MovedParts {
         || part.name().equals(old.name().replace("-" + from, "-" + to));
   }
 
-  /** The content that a move leaves unchanged. A pair keeps its id when its resource is renamed. */
+  /**
+   * The key by which a moved part is recognized. For a pair it is the whole element, whose id
+   * survives the renaming of its resource. Other parts lose their ids and resource names.
+   */
   private static Element shape(Part part) {
     return part.isPair() ? part.element() : anonymous(part.element());
   }

@@ -16,9 +16,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Decides whether a part belongs to an administrator or to the cluster, an agent or another
- * program. The recorded author decides. Pacemaker and older versions record no author, so for their
- * parts the name decides.
+ * Decides whether a setting or constraint belongs to an administrator, or to the cluster, an agent
+ * or another program. The recorded author is the owner. Pacemaker and older versions record no
+ * author, so the owner of what they wrote is guessed from its name.
  */
 final class Ownership {
 
@@ -49,15 +49,14 @@ final class Ownership {
   /** The id prefix of the constraint by which DRBD keeps an outdated node from promotion. */
   private static final String DRBD_FENCE = "drbd-fence-by-handler";
 
-  /** The owner of a part. */
   enum Owner {
     ADMINISTRATOR,
     /**
-     * Probably an administrator, because a rule tests the value. The name resembles an agent's
-     * attribute, so older exports lack the part.
+     * Probably an administrator's attribute, because a rule tests it. Its name resembles that of an
+     * agent's attribute, so files exported by older versions lack it.
      */
     RULE,
-    /** The name resembles an agent's attribute, but an administrator may have chosen it. */
+    /** The owner is unknown: the name looks like an agent's, but may be an administrator's. */
     UNKNOWN,
     /** The cluster, an agent, an outside program or a running command. */
     PROGRAM
@@ -86,7 +85,6 @@ final class Ownership {
         .orElseGet(() -> byName(part));
   }
 
-  /** The recorded author. */
   Optional<Author> author(Part part) {
     return recorded.isEmpty() ? Optional.empty() : Optional.ofNullable(recorded.get(part.key()));
   }
@@ -103,7 +101,7 @@ final class Ownership {
     if (hasAgentPrefix(name) || AGENT_SUFFIXES.stream().anyMatch(name::endsWith)) {
       return Owner.PROGRAM;
     }
-    // Agents keep cluster-wide values in their own sets, under names that are not options.
+    // A property outside the bootstrap set that is no cluster option may be an agent's state.
     boolean likeAgent =
         name.startsWith("#")
             || name.startsWith(SCORE)
@@ -117,7 +115,7 @@ final class Ownership {
     return isTested(part) ? Owner.RULE : Owner.UNKNOWN;
   }
 
-  /** Whether the cluster or DRBD defines the name. Such a part is never an administrator's. */
+  /** Whether the name is reserved for the cluster or DRBD, so no administrator owns the part. */
   boolean isReserved(Part part) {
     String name = part.name();
     if (!isAttribute(part)) {
@@ -132,8 +130,8 @@ final class Ownership {
   }
 
   /**
-   * Whether the part is agent state that is also written from outside the agent, by hooks and
-   * repairs that use Pacemaker's commands.
+   * Whether the part is an agent's attribute that hooks or manual repairs also write, with
+   * Pacemaker's commands. Examples are the attributes of SAP HANA, which begin with {@code hana_}.
    */
   boolean isWrittenByHooks(Part part) {
     return isAttribute(part)
@@ -142,7 +140,7 @@ final class Ownership {
                 part.name(), rest -> AGENT_SUFFIXES.stream().anyMatch(rest::endsWith)));
   }
 
-  /** Whether a rule, a colocation or a fencing level uses the value. */
+  /** Whether a rule, a colocation or a fencing level refers to an attribute of this name. */
   boolean isTested(Part part) {
     return tested.contains(part.name());
   }

@@ -22,16 +22,16 @@ import java.util.function.Predicate;
  */
 final class Parts {
 
-  /** The holder of the cluster's properties. */
+  /** The {@code Part.holder} of cluster properties. */
   static final String PROPERTIES = "crm_config";
 
   static final String CONSTRAINTS = "constraints";
 
   /**
-   * A pair, a constraint or an element of a temporary change.
+   * An {@code <nvpair>}, a constraint, or an element that a command has added temporarily.
    *
-   * @param holder the key of the section, node, resource or other element that has the part
-   * @param parent the set of a pair; the holder's element for any other part
+   * @param holder the key of the element that contains the part, such as {@code primitive/web}
+   * @param parent for a pair, its set; for any other part, the containing element
    */
   record Part(String holder, Element parent, Element element) {
 
@@ -96,7 +96,7 @@ final class Parts {
     return byKey.get(key);
   }
 
-  /** The content of a part, without the ids of pairs; empty if there is no such part. */
+  /** The elements of the parts with this key, for comparison. The ids of pairs are removed. */
   List<Element> content(String key) {
     return get(key).stream()
         .map(part -> part.isPair() ? part.element().without("id") : part.element())
@@ -140,8 +140,8 @@ final class Parts {
   }
 
   /**
-   * A configuration with further parts. A part whose holder is missing is left out. A pair or set
-   * whose id is in use gets a new id.
+   * Adds parts to a configuration. A part is left out if its resource, node or other holder does
+   * not exist there. A pair or set whose id is already in use gets a new id.
    */
   static Element with(Element configuration, List<Part> parts) {
     ListMultimap<String, Part> byHolder = MultimapBuilder.treeKeys().arrayListValues().build();
@@ -179,7 +179,7 @@ final class Parts {
     return element.withChildren(ImmutableList.copyOf(children));
   }
 
-  /** The index of a set in {@code elements}. A missing set is appended, without its pairs. */
+  /** The index of {@code set} in {@code elements}. If absent, it is first added without pairs. */
   private static int place(Element set, List<Element> elements, Set<String> ids) {
     int at = Iterables.indexOf(elements, one -> one.is(set.name()) && one.id().equals(set.id()));
     if (at >= 0) {

@@ -46,19 +46,17 @@ public record PendingRevert(long deadline, ImmutableList<String> services) {
     return ImmutableList.of(removal(), new CibEdit.Create("crm_config", set));
   }
 
-  /** The edit that removes the pending revert, if there is one. */
   public static CibEdit removal() {
     return new CibEdit.Delete("crm_config", Element.of("cluster_property_set", "id", SET));
   }
 
-  /** A CIB without its pending revert. */
   public static Element without(Element cib) {
     return pruned(cib, one -> one.id().equals(SET));
   }
 
   /**
-   * Whether an administrator has changed the configuration while the same revert was pending. The
-   * temporary changes of a restart do not count.
+   * Whether the pending revert is void because an administrator has changed the configuration
+   * again. The temporary elements that a restart command adds do not count as such a change.
    */
   public static boolean isCancelled(Element before, Element after) {
     return of(before).isPresent()

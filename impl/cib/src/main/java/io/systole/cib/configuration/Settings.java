@@ -25,7 +25,7 @@ final class Settings {
 
   private Settings() {}
 
-  /** The settings by name. Of the members of a group, clone or bundle, only the order is listed. */
+  /** An object's settings by name. Its member resources appear only as a list of their ids. */
   static Map<String, Value> of(Element object) {
     Settings settings = new Settings();
     boolean hasAgent = Equivalence.isResource(object) && object.has("class");

@@ -13,16 +13,16 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The elements by which a command temporarily stops a resource or moves a role. A temporary element
- * is a constraint, a set of options, or a copy of a group that holds members of that group. Both
- * the command and the cluster use this class to undo these elements.
+ * Finds and undoes the elements that a command adds to stop a resource or move a role temporarily.
+ * Such an element is a constraint, a set of options, or a copy of a group into which members of
+ * that group were moved. Both the command and the cluster use this class.
  */
 public final class TemporaryChanges {
 
   /** The id prefix of all temporary elements. */
   public static final String PREFIX = "cli-restart-";
 
-  /** The attribute of a group's copy that has the id of the group. */
+  /** The attribute in which a temporary copy of a group stores the id of the original group. */
   public static final String ORIGINAL = "description";
 
   private final Predicate<String> ids;
@@ -59,8 +59,8 @@ public final class TemporaryChanges {
   }
 
   /**
-   * A CIB without the temporary elements that {@code ids} selects. Members whose group no longer
-   * exists stay stopped in the group's copy, because they must not start outside their group.
+   * A CIB without the temporary elements that {@code ids} selects. The copy of a group stays, with
+   * its stopped members, if the original group is gone: they must not start outside their group.
    */
   public static Element undone(Element cib, Predicate<String> ids) {
     if (ids(cib).stream().noneMatch(ids)) {
@@ -92,7 +92,10 @@ public final class TemporaryChanges {
     return kept.equals(element.children()) ? element : element.withChildren(kept);
   }
 
-  /** Queues the members of a group's copy, which may be in a clone. False if the group is gone. */
+  /**
+   * Notes the members in a temporary copy of a group, to put them back into the original group.
+   * {@code copy} may also be a clone around that copy. Returns false if the original is gone.
+   */
   private boolean returnMembers(Element copy) {
     Element group = copy.child("group").orElse(copy);
     String original = group.attribute(ORIGINAL, "");

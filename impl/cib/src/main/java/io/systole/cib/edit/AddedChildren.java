@@ -12,7 +12,7 @@ final class AddedChildren {
 
   private final List<Element> children = new ArrayList<>();
 
-  /** The index of the first child per name and id. The empty id gives the first child per name. */
+  /** The index of the first child per name and id. A key with the id "" matches any id. */
   private final Map<Key, Integer> places = new LinkedHashMap<>();
 
   private record Key(String name, String id) {}
@@ -36,7 +36,6 @@ final class AddedChildren {
     children.set(index, child);
   }
 
-  /** Returns {@code parent} with the added children appended. */
   Element behind(Element parent) {
     return children.isEmpty()
         ? parent

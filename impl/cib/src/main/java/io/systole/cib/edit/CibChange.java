@@ -29,7 +29,8 @@ import java.util.Optional;
  * @param user the user whose rights the access lists of the CIB limit; empty for an unrestricted
  *     caller
  * @param author the author of the change; empty if the client states no author
- * @param outcome the expected result; empty until the change is proposed, and from older versions
+ * @param outcome the result that the proposing node has computed; empty until the change is
+ *     proposed to the other nodes, and if an older version proposed it
  */
 public record CibChange(
     ImmutableList<CibEdit> edits,
@@ -41,9 +42,9 @@ public record CibChange(
     Optional<Outcome> outcome) {
 
   /**
-   * The result of a change, as the proposing node has computed it.
+   * The result of a change, as computed by the node that proposes it to the other nodes.
    *
-   * @param from the version that the result was computed from, compared like {@code ifVersion}
+   * @param from the CIB version that the change was applied to, compared like {@code ifVersion}
    * @param configuration the digest of the configuration after the change
    */
   public record Outcome(CibVersion from, Digest configuration) {}
@@ -72,12 +73,10 @@ public record CibChange(
         edits, ifVersion, Optional.of(coordinator), dryRun, user, author, Optional.empty());
   }
 
-  /** This change, with the user whose rights apply. */
   public CibChange by(Optional<CibUser> newUser) {
     return new CibChange(edits, ifVersion, epoch, dryRun, newUser, author, Optional.empty());
   }
 
-  /** This change, with its author. */
   public CibChange from(Author writer) {
     return new CibChange(
         edits, ifVersion, epoch, dryRun, user, Optional.of(writer), Optional.empty());
@@ -92,9 +91,9 @@ public record CibChange(
 
   /**
    * This change, plus edits that update the record of authors and set the attributes of {@code
-   * signature} on {@code <cib>}. A user under access lists may write neither. The lists have
-   * already allowed that user's change on this configuration, so the resulting configuration is
-   * proposed instead, without the user.
+   * signature} on {@code <cib>}. A user whom access lists restrict may make neither edit. For such
+   * a user, whose edits were already checked, the returned change has no user and replaces the
+   * configuration with that of {@code after}.
    *
    * @param after the result of the change
    * @param record the edits that update the record of authors
@@ -129,7 +128,10 @@ public record CibChange(
         Optional.empty());
   }
 
-  /** The name of the user, or else the {@code update-user} that {@code signed} has added. */
+  /**
+   * The name of the requesting user. If {@code signed} has removed the user from the change, the
+   * name comes from the attribute {@code update-user} that it has added.
+   */
   public Optional<String> userName() {
     return user.map(CibUser::name)
         .or(() ->
@@ -138,7 +140,10 @@ public record CibChange(
                 : Optional.empty());
   }
 
-  /** This change with its locally computed outcome. Call this last, just before proposing. */
+  /**
+   * This change with the outcome that this node has computed. Call it just before proposing the
+   * change, because the other methods that derive a change drop the outcome.
+   */
   public CibChange withOutcome(Cib before, EditResult result) {
     boolean meetsStatus =
         ifVersion.filter(version -> version.numUpdates() > 0).isPresent()
@@ -148,7 +153,7 @@ public record CibChange(
     return new CibChange(edits, ifVersion, epoch, dryRun, user, author, Optional.of(known));
   }
 
-  /** Whether this node computed another result of the change than the proposing node did. */
+  /** Whether this node's {@code result} differs from the outcome sent by the proposing node. */
   public boolean isMisread(Cib before, EditResult result) {
     return outcome
         .filter(known -> seen(known.from(), before.version()))
@@ -190,7 +195,10 @@ public record CibChange(
     return edits.stream().allMatch(edit -> edit.section().equals(CibSection.STATUS.tag()));
   }
 
-  /** Whether an edit touches more than the status and the status attributes of {@code <cib>}. */
+  /**
+   * Whether an edit may change the configuration. Edits of the status do not, nor do edits of the
+   * attributes of {@code <cib>} that count as status, such as {@code dc-uuid}.
+   */
   public boolean mayConfigure() {
     return edits.stream()
         .anyMatch(edit -> !edit.section().equals(CibSection.STATUS.tag()) && !isNote(edit));

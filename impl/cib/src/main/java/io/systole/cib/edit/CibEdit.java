@@ -55,7 +55,6 @@ public sealed interface CibEdit {
    */
   record At(String path, Way way, Optional<Element> element, boolean all) implements CibEdit {
 
-    /** The kinds of edit to an element. */
     public enum Way {
       CREATE,
       MODIFY,

@@ -149,7 +149,7 @@ final class CibEditor {
     return added.behind(CibTree.withAll(there, changed));
   }
 
-  /** Evaluates Pacemaker's increments: the values {@code name++} and {@code name+=5}. */
+  /** The new value of an attribute: {@code name++} and {@code name+=5} add to the old value. */
   private static String raised(Optional<String> old, String name, String value) {
     if (!value.startsWith(name + "+")) {
       return value;

@@ -15,17 +15,16 @@ import java.util.Map;
 /** Applies edits to a CIB atomically. Equal edits on equal CIBs give equal results. */
 public final class CibEdits {
 
-  /** The maximum number of edits in one change. */
   public static final int MAX_EDITS = 10_000;
 
-  /** The attributes of {@code <cib>} that follow the cluster's state, and so count as status. */
+  /** The attributes of {@code <cib>} that report the cluster's state, and so count as status. */
   static final ImmutableSortedSet<String> NOTED =
       ImmutableSortedSet.of("cib-last-written", "dc-uuid", "execution-date", "have-quorum");
 
   static final ImmutableSortedSet<String> VERSION =
       ImmutableSortedSet.of("admin_epoch", "epoch", "num_updates");
 
-  /** The greatest epoch that an edit may set. It leaves room for later increments. */
+  /** The greatest admin_epoch or epoch that an edit may set. It leaves room for increments. */
   private static final long MAX_ASKED_FOR = CibVersion.MAX / 2;
 
   private CibEdits() {}
@@ -43,8 +42,8 @@ public final class CibEdits {
   }
 
   /**
-   * Applies edits to the part of a CIB that a user may see. References are not checked, because
-   * they may lead to hidden elements. The version is not raised.
+   * Applies edits to a CIB from which access lists have removed the hidden elements. References are
+   * not checked, because they may lead to hidden elements. The version is not raised.
    */
   public static EditResult applyToPart(Cib part, ImmutableList<CibEdit> edits) throws CibException {
     try {
@@ -55,7 +54,6 @@ public final class CibEdits {
     }
   }
 
-  /** Applies edits to a tree and returns the new tree. */
   @FunctionalInterface
   interface Editor {
 
@@ -130,7 +128,7 @@ public final class CibEdits {
     return before.status().equals(after.status()) && noted(before).equals(noted(after));
   }
 
-  /** The attributes of {@code <cib>} that belong to the configuration. */
+  /** The attributes of {@code <cib>} without the version and those that count as status. */
   static Map<String, String> lasting(Cib cib) {
     return Maps.filterKeys(
         cib.root().attributes(), name -> !NOTED.contains(name) && !VERSION.contains(name));
@@ -140,7 +138,7 @@ public final class CibEdits {
     return Maps.filterKeys(cib.root().attributes(), NOTED::contains);
   }
 
-  /** {@code newRoot} with the {@code NOTED} attributes of {@code root}. */
+  /** Copies status attributes, such as {@code dc-uuid}, from {@code root} to {@code newRoot}. */
   static Element keepNotes(Element root, Element newRoot) {
     Element kept = newRoot;
     for (String name : NOTED) {

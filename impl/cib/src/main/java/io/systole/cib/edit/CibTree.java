@@ -31,7 +31,7 @@ final class CibTree {
   private CibTree() {}
 
   /**
-   * Whether both are the same object. This only serves to share unchanged subtrees. Comparing
+   * Whether both are the same object, so that an edit can reuse an unchanged subtree. Comparing
    * digests would work too, but would compute a digest for every intermediate tree.
    */
   @SuppressWarnings("ReferenceEquality")
@@ -98,8 +98,8 @@ final class CibTree {
 
   /** {@code here} without the descendants that have the pattern's name and attributes. */
   static Element without(Element here, Element pattern) {
-    // Skip <lrm> if no match can be in it. Otherwise each member, when it replaces its history in a
-    // round, would search the histories of all other members.
+    // Skip <lrm> if it cannot contain an element of this name. In a join round each member replaces
+    // its history, and would otherwise search the histories of all other members.
     if (here.children().isEmpty() || (here.is("lrm") && NOT_IN_HISTORY.contains(pattern.name()))) {
       return here;
     }

@@ -5,17 +5,16 @@ import io.systole.cib.Cib;
 /** The result of applying edits to a CIB. Either all were applied, or none. */
 public sealed interface EditResult {
 
-  /** The part of the CIB that a change affects. It decides when the change can be acknowledged. */
+  /** The part of the CIB that the edits changed. When the client is answered depends on it. */
   enum Kind {
     /** The edits changed nothing; the version is unchanged. */
     NOTHING,
-    /** The status, or the status attributes of {@code <cib>}; num_updates was raised. */
+    /** Only the status changed, or attributes that count as status; num_updates was raised. */
     STATUS,
-    /** The configuration; the epoch was raised. */
+    /** The edits changed the configuration; the CIB's attribute {@code epoch} was raised. */
     CONFIGURATION
   }
 
-  /** The edits were applied. */
   record Applied(Cib cib, Kind kind) implements EditResult {}
 
   /**

@@ -5,7 +5,7 @@ import io.systole.cib.PatchPath;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** One change of a patchset. */
+/** The creation, modification, move or deletion of one element in a patchset. */
 public sealed interface PatchChange {
 
   /** The path of the changed element; for {@link Create} the path of the parent. */

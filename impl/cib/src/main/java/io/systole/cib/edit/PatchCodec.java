@@ -50,7 +50,7 @@ public final class PatchCodec {
   }
 
   /**
-   * Gives a patchset without versions the version of {@code cib}. Other patchsets are unchanged.
+   * If a patchset has no versions, sets its source and target to the version of {@code cib}.
    *
    * @throws CibException if the version of {@code cib} cannot be read
    */

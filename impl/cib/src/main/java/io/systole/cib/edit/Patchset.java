@@ -19,7 +19,6 @@ import io.systole.xml.Element;
  */
 public record Patchset(CibVersion source, CibVersion target, ImmutableList<PatchChange> changes) {
 
-  /** The maximum number of changes in one patchset. */
   public static final int MAX_CHANGES = 1_000_000;
 
   /**

@@ -45,12 +45,12 @@ final class RestrictedEdits {
     if (mask.carriedOver(plain(mask, allWritten(copy))).isEmpty()) {
       throw denied();
     }
-    // The right to raise the version is checked later, with all other differences.
+    // Keep the version that the edits ask for. Acl.forbidden checks later if the user may set it.
     return CibVersion.of(changed)
         .writtenTo(mask.carriedOver(plain(mask, changed)).orElseThrow(RestrictedEdits::denied));
   }
 
-  /** {@code changed} with the version attributes of the masked copy, which may have none. */
+  /** Resets the version attributes of {@code changed} to the masked copy's, which may lack them. */
   private static Element plain(AclMask mask, Element changed) {
     Element plain = changed;
     for (String name : CibEdits.VERSION) {
@@ -61,8 +61,8 @@ final class RestrictedEdits {
   }
 
   /**
-   * The copy as it would be if the edits changed each element that they write, even an element that
-   * already has the wanted value.
+   * Applies the edits to the masked copy, and marks the elements that they write. So an edit counts
+   * as a write even if the element already has the wanted value.
    */
   private Element allWritten(Element copy) throws CibException {
     try {
@@ -70,7 +70,7 @@ final class RestrictedEdits {
           copy,
           edits.stream().map(RestrictedEdits::marked).collect(ImmutableList.toImmutableList()));
     } catch (EditRefused e) {
-      // A patch includes the expected result of each element, and that result lacks the mark.
+      // The marks can make a patch fail, since it lists the attributes that each element must have.
       return copy;
     }
   }
@@ -93,8 +93,8 @@ final class RestrictedEdits {
   }
 
   /**
-   * Marks the element that a fragment writes: its only leaf. A fragment with several leaves is not
-   * marked, because it may repeat read-only elements around the change.
+   * Adds the marker attribute to the only leaf of a fragment, which is the element that it writes.
+   * A fragment with several leaves is not marked: it may just repeat some read-only elements.
    */
   private static Element marked(Element fragment) {
     return switch (fragment.children().size()) {
@@ -104,7 +104,7 @@ final class RestrictedEdits {
     };
   }
 
-  /** Computes the refusal on the CIB that the user may see, so that it reveals nothing hidden. */
+  /** Repeats the edits on what the user may see, so that the refusal reveals nothing hidden. */
   private EditResult.Refused refused(Cib cib) {
     return acl.seen(cib)
         .map(seen -> CibEdits.apply(seen, edits))

@@ -5,8 +5,8 @@ import io.systole.xml.XmlLimits;
 import java.util.Map;
 
 /**
- * The remaining size that a message or a CIB may use. Nested elements count each time they are
- * added.
+ * Counts how many more elements and characters fit into a message or a CIB. An element is counted
+ * each time it is added, also as a descendant of another added element.
  */
 public final class SizeBudget {
 

@@ -11,7 +11,6 @@ import io.systole.xml.Element;
 /** Checks the structure of a configuration, beyond the basic shape of a CIB. */
 public final class StructureValidator {
 
-  /** The maximum number of faults reported for one CIB. */
   public static final int MAX_FAULTS = 100;
 
   private StructureValidator() {}
@@ -25,7 +24,7 @@ public final class StructureValidator {
     return StructureChecks.check(cib.withoutStatus().root());
   }
 
-  /** Refuses a change that introduces faults. Faults that existed before are tolerated. */
+  /** Refuses a change that adds a structural error. Errors that existed before are tolerated. */
   static void refuseNewFaults(Cib before, Cib after) throws EditRefused {
     if (onlyValuesDiffer(before.configuration(), after.configuration())) {
       return;
@@ -40,7 +39,7 @@ public final class StructureValidator {
             .collect(ImmutableSet.toImmutableSet());
     for (Finding fault : faults) {
       if (!old.contains(what(fault))) {
-        // A message is a single line, so line 1 would not help its author.
+        // An edit sent in a message is all on line 1, so that line number would not help.
         String place = fault.line() <= 1 ? "" : "line " + fault.line() + ": ";
         throw new EditRefused(
             EditFault.INVALID, place + fault.where() + ": " + fault.reason(), fault.remedy());
@@ -49,9 +48,9 @@ public final class StructureValidator {
   }
 
   /**
-   * Whether two CIBs differ at most in the values of pairs, the status, and the version.
+   * Whether two CIBs differ at most in {@code <nvpair>} values, the status, and the version.
    *
-   * <p>The cost depends only on the differences.
+   * <p>The time that this takes depends only on the differences, not on the size of the CIBs.
    */
   public static boolean onlyValuesDiffer(Cib before, Cib after) {
     return CibEdits.lasting(before).equals(CibEdits.lasting(after))

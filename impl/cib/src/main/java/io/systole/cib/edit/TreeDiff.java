@@ -14,8 +14,8 @@ import java.util.TreeMap;
 
 /**
  * Computes the difference between two trees. It skips subtrees with equal digests, and identifies
- * siblings by name and id. The enclosing element is replaced if siblings are ambiguous or if text
- * differs, because a patchset cannot express either.
+ * siblings by name and id. An element is deleted and created again if its text differs, or if two
+ * of its children have the same name and id: a patchset cannot describe such changes.
  */
 final class TreeDiff {
 
@@ -65,8 +65,8 @@ final class TreeDiff {
   }
 
   /**
-   * Records the differences if only a few children have changed and none has moved. This finds them
-   * among ten thousand siblings without visiting the others.
+   * A fast path that records the differences if few children have changed and none has moved, and
+   * otherwise returns false. It does not visit the unchanged ones among ten thousand siblings.
    */
   private boolean compareFew(PatchPath path, Element before, Element after) {
     if (before.children().size() != after.children().size()) {
@@ -146,8 +146,8 @@ final class TreeDiff {
   }
 
   /**
-   * Records the differences in a child that both trees have. Returns false if it must be created
-   * again.
+   * Records the differences in a child that both trees have. If a patchset cannot express them,
+   * records its deletion and returns false, so that the caller creates it again.
    */
   private boolean compareChild(PatchPath parent, Element before, Element after) {
     int deleted = deletions.size();
@@ -162,7 +162,7 @@ final class TreeDiff {
   }
 
   /**
-   * Records the new and the moved children. As many children as possible keep their position.
+   * Records the creation of new children, and as few moves as give the new order.
    *
    * @param was the former index of each child, in the new order; -1 for a new child
    */

@@ -4,8 +4,8 @@ package io.systole.cib.graph;
 public enum ActionKind {
   /** {@code <pseudo_event>}: a step that only orders others, complete as soon as it is reached. */
   PSEUDO,
-  /** {@code <rsc_op>}: the executor of a node. */
+  /** {@code <rsc_op>}: an operation of a resource, which the executor of a node runs. */
   RESOURCE,
-  /** {@code <crm_event>}: the cluster itself: fencing, shutdown of a node, clean-up. */
+  /** {@code <crm_event>}: a fencing, a node's shutdown or a clean-up, done by the cluster. */
   CLUSTER
 }

@@ -24,7 +24,6 @@ public record GraphDocument(
    */
   public record Synapse(int priority, Element action, ImmutableList<Integer> inputs) {
 
-    /** The action's id in its graph. */
     public int actionId() {
       return Integer.parseInt(action.id());
     }

@@ -175,7 +175,7 @@ public final class GraphReader {
     return DEFAULT_DELAY;
   }
 
-  /** The timeout of all tries together; for a recurring operation, that of the first try. */
+  /** The time for an operation and its retries; for a recurring one, for the first try only. */
   private static Duration withTries(String operation, Element meta) throws GraphException {
     long timeout = Math.max(0, number(meta, "CRM_meta_timeout", 0));
     FailurePolicy policy = FailurePolicy.ofOrder(operation, 0, meta.attributes());

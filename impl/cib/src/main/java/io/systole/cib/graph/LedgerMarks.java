@@ -11,39 +11,57 @@ public final class LedgerMarks {
   public static final String AWAIT = "await";
 
   /**
-   * The operation of a {@code <pseudo_event>} that removes the entries in its {@link #ENTRY}
-   * children from the ledger.
+   * The {@code operation} of a {@code <pseudo_event>} that removes entries from the ledger. Each of
+   * its {@link #ENTRY} children names one such entry.
    */
   public static final String RELEASE = "release";
 
-  /** The operation of a {@code <pseudo_event>} whose {@code <duty>} children replace all others. */
+  /**
+   * The {@code operation} of a {@code <pseudo_event>} that replaces all duties in the ledger with
+   * the duties in its {@code <duty>} children.
+   */
   public static final String OWE = "owe";
 
-  /** The operation of a {@code <pseudo_event>} that removes its {@code <duty>} children. */
+  /**
+   * The {@code operation} of a {@code <pseudo_event>} that removes from the ledger the duties in
+   * its {@code <duty>} children.
+   */
   public static final String DISCHARGE = "discharge";
 
   /** The element that names a ledger entry by {@link #INTENT} or by {@link #ACTION}. */
   public static final String ENTRY = "entry";
 
-  /** The attribute with the transition key of a ledger entry. */
+  /** The attribute by which a graph names a ledger entry. Its value is the transition key. */
   public static final String INTENT = "intent";
 
   /** The attribute with the id of an action of the same graph. */
   public static final String ACTION = "action";
 
-  /** Marks an {@link #AWAIT} or an order whose follow-up actions the plan could not foresee. */
+  /**
+   * Marks an {@link #AWAIT} or an operation whose consequences the scheduler could not foresee. The
+   * DC plans again when that action has ended.
+   */
   public static final String REPLANS = "replans";
 
   /** Marks an {@code <rsc_op>} whose ledger entry stays until a {@link #RELEASE}. */
   public static final String KEPT = "kept";
 
-  /** Marks an {@code <rsc_op>} caused by a lost quorum or ticket. It waits for no free slot. */
+  /**
+   * Marks an {@code <rsc_op>} caused by a lost quorum or ticket. The limits on how many operations
+   * may run at once do not delay it.
+   */
   public static final String URGENT = "urgent";
 
-  /** On an {@code <rsc_op>}: the priority of its synapse, used in the wait for a free slot. */
+  /**
+   * The attribute of an {@code <rsc_op>} with the priority of its synapse. It ranks the operations
+   * that wait because too many others are running.
+   */
   public static final String PRIORITY = "priority";
 
-  /** An option of an operation: its agent receives the parameters of the resource's start. */
+  /**
+   * A meta-attribute of an operation. If it is set, the agent receives the parameters with which
+   * the resource was started, not the currently configured ones.
+   */
   public static final String AS_STARTED = "as_started";
 
   private LedgerMarks() {}

@@ -16,8 +16,8 @@ public record Synapse(
       ImmutableSet.of("running", "stopped", "promoted", "demoted");
 
   /**
-   * Whether the action only reports finished work: the end of an action of a group, clone or
-   * bundle, or part of the notification after such an action.
+   * Whether the action only announces that other actions have ended: a pseudo-event such as {@code
+   * running} of a group, clone or bundle, or an action of the notification that follows.
    */
   public boolean reports() {
     return action.operation().startsWith("notif")

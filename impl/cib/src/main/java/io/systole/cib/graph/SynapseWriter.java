@@ -6,7 +6,7 @@ import io.systole.xml.Element;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the synapses of a graph. All synapses that wait for one action share its trigger. */
+/** Writes the synapses of a graph. Equal {@code <trigger>} elements are built only once. */
 final class SynapseWriter {
   private static final Element SYNAPSE = Element.of("synapse", "id", "");
   private static final Element ACTION_SET = Element.of("action_set");

@@ -32,12 +32,11 @@ public record TransitionGraph(
     ImmutableSortedMap<Integer, GraphAction> actions)
     implements TransitionGraphBuilder.With {
 
-  /** The maximum number of actions in a graph. */
   public static final int MAX_ACTIONS = 200_000;
 
   /**
-   * The longest wait for a fencer that never answers. The fencer itself ends each operation by the
-   * timeouts of its devices, which may be longer than the cluster's fencing timeout.
+   * How long the DC waits for the result of a fencing, in case the fencer never answers. It is long
+   * because the timeouts of the devices, which the fencer enforces, may exceed the cluster's.
    */
   public static final Duration FENCING_PATIENCE = Duration.ofDays(1);
 

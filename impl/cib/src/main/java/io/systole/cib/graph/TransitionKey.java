@@ -20,7 +20,7 @@ import java.util.Optional;
 public record TransitionKey(int action, long transition, int targetRc, String uuid)
     implements Comparable<TransitionKey> {
 
-  /** Separates the coordinator from the epoch, and makes the UUID version 8 (RFC 9562). */
+  /** Stands between coordinator and epoch in the UUID, and marks it as version 8 (RFC 9562). */
   private static final String EPOCH_MARK = "-8000-8000-";
 
   /**

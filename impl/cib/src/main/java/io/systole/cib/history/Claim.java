@@ -4,12 +4,12 @@ import io.systole.kernel.NodeName;
 import java.util.Optional;
 
 /**
- * The record that a node may hold a resource.
+ * The ledger's record that a resource may be active on a node.
  *
  * @param resource the id under which the node knows the resource, or {@link #ANY}
  * @param node the node's name in lower case, since histories and plans may spell it differently
  * @param digest the digest of the parameters in use; empty if they are not known
- * @param sender the source of a migration that may still deliver the resource
+ * @param sender the source node of a live migration that may still bring the resource to this node
  */
 public record Claim(
     String resource,
@@ -19,10 +19,13 @@ public record Claim(
     Optional<NodeName> sender,
     Arrival arrival) {
 
-  /** Stands for all claims of a remote node, which the DC only learns at the next connection. */
+  /**
+   * In place of a resource id: a remote node may hold any resource. The DC learns which ones it
+   * holds only at the next connection to that node.
+   */
   public static final String ANY = "*";
 
-  /** The highest role in which the node may hold the resource, in ascending order. */
+  /** The highest role that the resource may have on the node. The constants are ascending. */
   public enum Role {
     /** The resource has migrated away. Its stop on this node is still due. */
     LEFT,
@@ -30,13 +33,13 @@ public record Claim(
     PROMOTED
   }
 
-  /** Whether a fencing of the node ends the claim. */
+  /** Whether a migration may have arrived after the node's fencing, so the claim must stay. */
   public enum Arrival {
-    /** A fencing of the node ends the claim. */
+    /** The usual case: a fencing of the node ends the claim. */
     SETTLED,
-    /** A migration may have delivered the resource after a fencing had reset the node. */
+    /** A migration may have arrived after a fencing reset the node, so the claim remains. */
     LATE,
-    /** The claim was {@code LATE}, and this DC has since requested another fencing. */
+    /** The claim was {@code LATE}, and this DC has since requested another fencing of the node. */
     FENCED_AGAIN
   }
 

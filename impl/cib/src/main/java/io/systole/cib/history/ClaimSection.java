@@ -34,8 +34,8 @@ public final class ClaimSection {
   private static final String ENDED = "ended";
 
   /**
-   * One write of the claims. A ledger has about as many claims as the cluster has instances, so
-   * only the differences are sent.
+   * The changes to the claims in one write of the ledger. A ledger has about as many claims as the
+   * cluster has resource instances, so unchanged claims are not sent.
    *
    * @param changed the claims that are new or different
    * @param refusals how many orders were refused since the cluster has started
@@ -70,7 +70,7 @@ public final class ClaimSection {
     return section(status).attribute("dc").flatMap(ClaimSection::node);
   }
 
-  /** The number of the epoch in which the claims were last written. */
+  /** The DC's epoch at the last write of the claims; the greatest long if none is recorded. */
   public static long epoch(Element status) {
     return Values.strictNumber(section(status).attribute("epoch", "")).orElse(Long.MAX_VALUE);
   }
@@ -100,7 +100,7 @@ public final class ClaimSection {
                     ledger, TAG, old -> old.withChildren(holders(claims, List.of()))));
   }
 
-  /** The children that an update merges into {@code <ledger>}. */
+  /** The elements to merge into {@code <ledger>}. Ended claims get the role {@code ended}. */
   static Stream<Element> merged(Update update, NodeName dc, long epoch) {
     return Stream.concat(
         Stream.of(
@@ -110,7 +110,7 @@ public final class ClaimSection {
         update.refused.stream().map(ClaimSection::refusal));
   }
 
-  /** The edit that removes the claims which {@link #merged} has marked. */
+  /** The edit that deletes the claims to which {@link #merged} gave the role {@code ended}. */
   static Optional<CibEdit> removal(Update update) {
     return update.ended.isEmpty()
         ? Optional.empty()
@@ -133,7 +133,7 @@ public final class ClaimSection {
     return holders.values().stream().map(Element.Builder::build).toList();
   }
 
-  /** Writes empty attributes too, because the edit is a merge and would keep old values. */
+  /** A claim as XML, with empty attributes too: a merge would keep an omitted one's old value. */
   private static Element element(Claim claim) {
     return Element.builder(CLAIM)
         .attribute("id", claim.resource())

@@ -31,13 +31,13 @@ public record DurationSection(
    * @param action the task, such as {@code start} or {@code pre-promote}
    */
   public record CallKind(String resource, String action) {
-    /** A fencing, without the configured delays. */
+    /** A fencing of a node. Its recorded duration excludes the configured delays. */
     public static final CallKind FENCING = new CallKind("", "fence");
 
     private static final Comparator<CallKind> ORDER =
         Comparator.comparing(CallKind::resource).thenComparing(CallKind::action);
 
-    /** The key of a graph's {@code <rsc_op>}. */
+    /** The kind of call that an {@code <rsc_op>} of a transition graph makes. */
     public static CallKind of(Element order) {
       String id = order.child("primitive").map(Element::id).orElse("");
       String operation = order.attribute("operation", "");
@@ -55,13 +55,13 @@ public record DurationSection(
   /** A call of a fence device, with its time in seconds since 1970. */
   public record Use(long seconds, boolean worked) {}
 
-  /** The section of a node. It is empty if the node has stored none. */
+  /** The durations that a node has recorded; a section without entries if there are none. */
   public static DurationSection of(Element cib, String node) {
     return all(cib)
         .getOrDefault(node, new DurationSection(node, ImmutableMap.of(), ImmutableMap.of()));
   }
 
-  /** The sections of all nodes, by node name. */
+  /** The durations that each node has recorded, by node name. */
   public static ImmutableMap<String, DurationSection> all(Element cib) {
     ImmutableMap.Builder<String, DurationSection> all = ImmutableMap.builder();
     cib.child("status").stream()
@@ -71,7 +71,7 @@ public record DurationSection(
     return all.buildKeepingLast();
   }
 
-  /** The element with the section of a node, if a status has one. */
+  /** The {@code <durations>} element of a node, if the status has one. */
   public static Stream<Element> elementOf(Element status, String node) {
     return status.children(ELEMENT).stream()
         .filter(one -> NodeName.same(one.id(), ID_PREFIX + node));

@@ -4,40 +4,42 @@ import com.google.common.base.Ascii;
 import io.systole.kernel.NodeName;
 
 /**
- * A step that a recovery still owes. A duty outlasts the plan and the DC.
+ * A step that a begun recovery still has to take, even after a new plan or under a new DC.
  *
  * @param resource the id under which nodes know the resource; for a notification, the id of the
  *     instance
  * @param node the node's name in lower case
  * @param lastCall for a stop or demotion, the transition key of the instance's last call when the
  *     step was planned. That call may still run
- * @param grounds the digest of the facts that the recovery was planned for; empty for a
- *     notification, a fencing, a clean-up, a hold or the review of a whole plan, which are owed
- *     whatever happens
+ * @param grounds the digest of the facts that the recovery was planned for; empty for the steps
+ *     that are due even if those facts change: a notification, a fencing, a clean-up, a hold and
+ *     the review of a whole plan
  */
 public record Duty(String resource, NodeName node, Kind task, String lastCall, String grounds) {
 
-  /** The kind of step. */
   public enum Kind {
     DEMOTE,
     STOP,
     START,
     PROMOTE,
-    /** The stop or start on this node is a live migration. */
+    /** The stop or start that is due on this node is to be done as a live migration. */
     MIGRATE,
     /** The other instances must be notified that a fencing has demoted this instance. */
     NOTIFY_DEMOTE,
     /** The other instances must be notified that a fencing has stopped this instance. */
     NOTIFY_STOP,
-    /** A guest node must be fenced by stopping this resource, its virtual machine. */
+    /** The resource is the virtual machine of a guest node, and must stop to fence that node. */
     FENCE,
-    /** The fail count is cleared once the resource has stopped. */
+    /** The resource's fail count must be cleared once the resource has stopped. */
     CLEAR,
     /** A promoted instance with {@code hold-failed-primary} owes an orderly demotion. */
     RESIGN,
-    /** An instance with {@code hold-failed-primary} has failed, and its hold is not stored yet. */
+    /**
+     * An instance with {@code hold-failed-primary} has failed. The constraint that bans it from
+     * this node must still be added to the configuration.
+     */
     HOLD,
-    /** After all steps, a fresh plan has to check the result. */
+    /** When all other steps of the recovery are done, the DC must plan again to check it. */
     REVIEW;
 
     /** The kind as written in the ledger, such as {@code stop} or {@code notify-stop}. */
@@ -54,7 +56,6 @@ public record Duty(String resource, NodeName node, Kind task, String lastCall, S
     node = Claim.spelling(node);
   }
 
-  /** The id of the duty, made of resource, task and node. */
   public String id() {
     return id(resource, task.word(), node.value());
   }

@@ -22,7 +22,6 @@ public final class DutySection {
 
   private DutySection() {}
 
-  /** The duties in a {@code <status>}. */
   public static ImmutableList<Duty> read(Element status) {
     return status.at(LedgerSection.TAG, TAG).map(DutySection::among).orElse(ImmutableList.of());
   }
@@ -34,7 +33,6 @@ public final class DutySection {
         .collect(toImmutableList());
   }
 
-  /** One {@code <duty>} element per duty. */
   public static List<Element> elements(Collection<Duty> duties) {
     return duties.stream().map(DutySection::element).toList();
   }
@@ -59,7 +57,6 @@ public final class DutySection {
             removal, new CibEdit.Modify(STATUS, with(Element.of(STATUS), duties), true));
   }
 
-  /** The edits that remove these duties from a CIB. */
   public static ImmutableList<CibEdit> removal(Collection<Duty> duties) {
     return duties.stream()
         .<CibEdit>map(one -> new CibEdit.Delete(STATUS, Element.of(DUTY, "id", one.id())))

@@ -24,7 +24,7 @@ public record Hiccup(
     Optional<Failures> failures,
     Optional<Slowest> slowest) {
 
-  /** How long the status shows a hiccup after its last failure. */
+  /** How long status reports show a hiccup after the operation's last tolerated failure. */
   public static final Duration SHOWN = Duration.ofHours(1);
 
   private static final String SECTION = "hiccups";
@@ -64,7 +64,6 @@ public record Hiccup(
         .collect(toImmutableList());
   }
 
-  /** The id of the hiccup, made of resource, operation, interval and node. */
   public String id() {
     return String.join("_", resource, operation, Long.toString(intervalMillis), node);
   }
@@ -108,7 +107,6 @@ public record Hiccup(
     return new CibEdit.Modify("status", Element.of("status").plus(section), true);
   }
 
-  /** The edit that deletes this hiccup. */
   public CibEdit removed() {
     return new CibEdit.Delete("status", Element.of(TAG, "id", id()));
   }

@@ -17,7 +17,10 @@ import java.time.Duration;
  */
 public record LedgerEntry(
     TransitionKey key, Call call, Stage stage, boolean kept, Details details) {
-  /** The key in {@link Details#meta} of the time since which a stop locks its resource. */
+  /**
+   * The key in {@link Details#meta} of a stop under {@code shutdown-lock}. Its value is the time
+   * since which the resource is locked to its node.
+   */
   public static final String LOCK = "shutdown-lock";
 
   /** The keys in {@link Details#meta} of the source and the target of a migration. */
@@ -32,7 +35,7 @@ public record LedgerEntry(
     DONE,
     /** The operation has ended with an unexpected result. */
     FAILED,
-    /** No result will come, and the operation may have taken effect on a node that is still up. */
+    /** No result will arrive, but the node is still up and may have run the operation. */
     LOST
   }
 
@@ -71,14 +74,17 @@ public record LedgerEntry(
       return task().migrates();
     }
 
-    /** Whether the call raises the resource's role. False for fence devices: they may run twice. */
+    /**
+     * Whether the call starts, promotes or migrates a resource. False for a fence device, because
+     * it may run on two nodes.
+     */
     public boolean activates() {
       return task().activates() && !agent.isFenceDevice();
     }
 
     /**
-     * Whether the ledger keeps claims: not for fence devices, nor for remote connections, since a
-     * remote node accepts only one connection.
+     * Whether the ledger keeps claims for the call's resource. It keeps none for fence devices, and
+     * none for connections to remote nodes, since such a node accepts only one connection.
      */
     public boolean isClaimed() {
       return !agent.isFenceDevice() && !agent.isConnection();

@@ -37,7 +37,7 @@ public final class LedgerSection {
         .collect(toImmutableList());
   }
 
-  /** The {@code <status>} with these entries in place of its own. The claims stay. */
+  /** The {@code <status>} with its ledger entries replaced by these. Claims and duties stay. */
   public static Element with(Element status, Collection<LedgerEntry> intents) {
     if (intents.isEmpty() && status.child(TAG).isEmpty()) {
       return status;
@@ -61,7 +61,7 @@ public final class LedgerSection {
         : StatusHistories.changed(status, TAG, _ -> Element.of(TAG));
   }
 
-  /** The edits after which a CIB has exactly these entries, and the updated claims. */
+  /** The edits that replace the ledger's entries with these, and apply an update of the claims. */
   public static ImmutableList<CibEdit> edits(
       Collection<LedgerEntry> intents, ClaimSection.Update update, NodeName dc, long epoch) {
     Element ledger =
@@ -78,7 +78,7 @@ public final class LedgerSection {
     return edits.build();
   }
 
-  /** Writes the entries. Equal notification variables are stored once, because they are long. */
+  /** The entries as XML. Entries with equal notification variables, which are long, share them. */
   private static Element write(Collection<LedgerEntry> intents) {
     Element.Builder ledger = Element.builder(TAG);
     Map<Map<String, String>, String> metas = new LinkedHashMap<>();

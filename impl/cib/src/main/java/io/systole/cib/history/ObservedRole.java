@@ -20,8 +20,8 @@ public record ObservedRole(
     String resource, NodeName node, Optional<Claim.Role> role, boolean exact, String digest) {
 
   /**
-   * The attribute of a history with the role in which the node may hold the resource. It applies if
-   * the last result is missing or a failure.
+   * The attribute of an {@code <lrm_resource>} with the highest role that the resource may have on
+   * the node. It counts only if the last operation has failed, or if there is none.
    */
   public static final String CLAIM = "claim";
 
@@ -59,7 +59,7 @@ public record ObservedRole(
     return Optional.of(seen).filter(one -> one.exact || one.role.isPresent());
   }
 
-  /** The entry of the last non-recurring operation that has ended. */
+  /** The history's last ended operation, other than recurring ones and notifications. */
   public static Optional<OperationRecord> last(Element history) {
     return OperationRecord.in(history).stream()
         .filter(entry -> entry.intervalMillis() == 0 && hasEnded(entry))
@@ -67,7 +67,7 @@ public record ObservedRole(
         .max(Comparator.comparingInt(OperationRecord::callId));
   }
 
-  /** Whether this sighting proves that the node holds a lower role than the claim states. */
+  /** Whether the history proves that the resource has a lower role than the claim, or none. */
   public boolean refutes(Claim claim) {
     return exact && !reaches(claim.role());
   }
@@ -99,7 +99,7 @@ public record ObservedRole(
     };
   }
 
-  /** A resource cannot run where its agent is missing, or where its parameters are invalid. */
+  /** The state after a probe. A missing agent or invalid parameters prove that nothing runs. */
   private ObservedRole probed(OperationRecord probe, Predicate<String> ignored) {
     int rc = OcfResult.withoutDegradation(probe.rc());
     if (rc == OcfResult.NOT_INSTALLED
@@ -118,7 +118,10 @@ public record ObservedRole(
         : atLeast(found(probe));
   }
 
-  /** The role that a monitor's result allows. A failed monitor may have missed the resource. */
+  /**
+   * The highest role that the resource may have after a monitor. "Not running" is believed only if
+   * the agent has ended by itself; after a timeout or an error the resource may still run.
+   */
   private static Optional<Claim.Role> found(OperationRecord monitor) {
     return switch (OcfResult.withoutDegradation(monitor.rc())) {
       case OcfResult.NOT_RUNNING -> started().filter(_ -> !monitor.isDone());

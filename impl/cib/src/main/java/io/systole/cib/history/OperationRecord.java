@@ -61,8 +61,8 @@ public record OperationRecord(Element element) {
   public static final int NO_STATUS = -2;
 
   /**
-   * The attribute of an {@code <lrm_resource>} with the call id of the last failure, if the failed
-   * call was recurring and has been cancelled since.
+   * The attribute of an {@code <lrm_resource>} that marks its last failure as that of a recurring
+   * call which has since been cancelled. The value is the id of that call.
    */
   public static final String CANCELLED_CALL = "cancelled-call";
 
@@ -86,7 +86,7 @@ public record OperationRecord(Element element) {
     return ImmutableMap.of(RC, Integer.toString(rc), STATUS, Integer.toString(status));
   }
 
-  /** The pattern that matches the pending entry of an order, and not its result. */
+  /** A pattern for a deletion that matches an order's history entry only while it is pending. */
   public static Element pendingOf(TransitionKey key) {
     return Element.of(TAG, KEY, key.toString(), STATUS, Integer.toString(PENDING));
   }
@@ -138,7 +138,10 @@ public record OperationRecord(Element element) {
     return status() == DONE;
   }
 
-  /** Whether a probe found nothing. Most entries are such probes, so no number is parsed. */
+  /**
+   * Whether this is a probe that found the resource not running. Most entries are such probes, so
+   * the attributes are compared as text, which saves parsing them.
+   */
   public boolean isAbsence() {
     return element.attribute(RC, "").equals("7")
         && element.attribute(STATUS, "").equals("0")
@@ -146,12 +149,15 @@ public record OperationRecord(Element element) {
         && element.attribute("interval", "").equals("0");
   }
 
-  /** Whether the operation has ended with the result that its plan expected. */
+  /** Whether the agent has ended with the exit code that the transition key expects. */
   public boolean isAsExpected() {
     return isDone() && key().map(key -> key.expects(rc())).orElse(rc() == 0);
   }
 
-  /** For a demotion or migration, the call id of the promotion or start whose entry it replaced. */
+  /**
+   * The entry of a demotion or migration replaces that of the preceding promotion or start. Returns
+   * the call id of that replaced entry, or -1.
+   */
   public int replacedCallId() {
     return Values.integer(element.attribute(replacedCallAttribute(operation()), ""), -1);
   }

@@ -32,7 +32,6 @@ public record PrimaryHold(String id, String resource, String node) {
     return new PrimaryHold(id, resource, node);
   }
 
-  /** The holds in a {@code <configuration>}. */
   public static ImmutableList<PrimaryHold> all(Element configuration) {
     return configuration.child("constraints").stream()
         .flatMap(all -> all.children(TAG).stream())
@@ -41,7 +40,7 @@ public record PrimaryHold(String id, String resource, String node) {
         .collect(toImmutableList());
   }
 
-  /** The holds that the ledger has as duties, and that the configuration lacks. */
+  /** The holds that the ledger lists as duties, but that are not yet in the configuration. */
   public static ImmutableList<PrimaryHold> owed(Cib cib) {
     Element configuration = cib.configuration();
     return DutySection.read(cib.status()).stream()
@@ -67,7 +66,7 @@ public record PrimaryHold(String id, String resource, String node) {
     return Element.of(TAG, "id", id, "rsc", resource, "node", node, "score", "-INFINITY");
   }
 
-  /** The node's name as the status spells it. A duty has the name in lower case. */
+  /** The name in the node's {@code <node_state>}, if found. A duty has it in lower case. */
   private static String spelling(Cib cib, NodeName node) {
     return cib.nodeState(node).flatMap(state -> state.attribute("uname")).orElse(node.value());
   }

@@ -16,15 +16,14 @@ public record RefusedOrder(
     Cause cause,
     ImmutableSortedSet<NodeName> others) {
 
-  /** Why the order is refused. */
   public enum Cause {
-    /** The claims of the other nodes use up the instances that the configuration allows. */
+    /** The claims of {@code others} already reach the number of instances that may run. */
     INSTANCES,
-    /** The claims of the other nodes use up the allowed promoted instances. */
+    /** The claims of {@code others} already reach the number of instances that may be promoted. */
     PROMOTED,
-    /** The other nodes are lost, and may have received orders that this DC does not know. */
+    /** The nodes in {@code others} are lost, and may have received orders unknown to this DC. */
     UNFENCED,
-    /** The configuration allows no migration to the other node. */
+    /** The configuration does not let the resource migrate to the node in {@code others}. */
     TARGET
   }
 

@@ -38,18 +38,24 @@ public final class RunningOperations {
     return !entries(cib).isEmpty();
   }
 
-  /** The CIB with the ledger that a DC would build after reading the histories. */
+  /** The CIB with its ledger updated from the results and pending entries of the histories. */
   public static Element inLedger(Element cib) {
     return StatusHistories.changed(
         cib, "status", status -> LedgerSection.with(status, entries(cib)));
   }
 
-  /** The CIB with a pending entry for each operation, whatever {@code record-pending} is. */
+  /**
+   * The CIB with a pending history entry for each running operation of the ledger, even for one
+   * with {@code record-pending=false}.
+   */
   public static Element asPending(Element cib) {
     return withPending(cib, _ -> true);
   }
 
-  /** The CIB with the pending entries that Pacemaker would have. Systole writes them later. */
+  /**
+   * Adds the pending history entries that Pacemaker would already have. Systole writes such entries
+   * later than Pacemaker does.
+   */
   public static Element asInPacemaker(Element cib) {
     return withPending(
         cib,
@@ -70,8 +76,9 @@ public final class RunningOperations {
   }
 
   /**
-   * The pending entries without a result, including recurring operations. A DC without a ledger may
-   * have ordered these operations, so they are kept until a plan has decided what must follow.
+   * Converts the pending history entries that have no result into ledger entries, also for
+   * recurring operations. A DC without a ledger may have ordered them. So an entry that changes a
+   * role is marked as kept, until a plan has decided which operations must follow.
    */
   public static ImmutableList<LedgerEntry> reported(Element cib) {
     return StatusHistories.pending(cib).stream()
@@ -109,7 +116,10 @@ public final class RunningOperations {
         .flatMap(one -> current(one, StatusHistories.of(cib, one.call())).stream());
   }
 
-  /** Applies a result that the history already has. The DC updates the ledger a moment later. */
+  /**
+   * The ledger entry as the DC will soon update it from the result in the history, if there is one.
+   * Empty if the DC will remove the entry.
+   */
   private static Optional<LedgerEntry> current(LedgerEntry intent, Element history) {
     Optional<Boolean> success = StatusHistories.successOf(intent.key(), history);
     if (!intent.isOpen() || success.isEmpty()) {

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 public final class StatusHistories {
   private static final String HISTORY = "lrm_resource";
 
-  /** A history entry with its history and its nodes. */
+  /** A history entry, its {@code <lrm_resource>}, its node, and the cluster node that ran it. */
   record Entry(NodeName node, NodeName performer, Element history, OperationRecord entry) {}
 
   private StatusHistories() {}

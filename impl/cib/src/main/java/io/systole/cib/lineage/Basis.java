@@ -2,11 +2,11 @@ package io.systole.cib.lineage;
 
 /** Why a partition without a majority may begin a term. Spec: {@code SurvivorsNode!Basis}. */
 public enum Basis {
-  /** Half of the votes have fenced the other half. The partition has all acknowledged changes. */
+  /** The partition has half of the votes, has fenced the rest, and has all acknowledged changes. */
   FENCING,
-  /** All other nodes are off, but they may have changes that the partition lacks. */
+  /** All nodes outside the partition are off, but may have changes that the partition lacks. */
   TAKEOVER,
-  /** The other nodes may still run, and accept changes too. */
+  /** The nodes outside the partition may still run, and accept changes too. */
   UNFENCED;
 
   /** Whether the term's changes may conflict with the changes of another partition. */

@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The changes that a configuration contains or has overruled: a version vector. The <i>trunk</i> is
- * the sequence of terms begun by a majority, or by a half that fenced the other half. Every other
- * term is on the <i>branch</i> of its DC.
+ * Records which changes a configuration contains or has overruled, like a version vector. The
+ * <i>trunk</i> is the sequence of terms begun by a majority, or by half of the votes after fencing
+ * the other half. Any other term belongs to a <i>branch</i>, and each DC has its own branch.
  *
  * <p>Spec: {@code HistoriesNode}.
  *
- * @param branches the last change on each branch
+ * @param branches the last change on each branch, by its DC
  * @param takeovers how many sets of survivors have begun a term by {@link Basis#TAKEOVER}
- * @param survivors the survivors of the last term; empty if a majority began that term
+ * @param survivors the nodes that began the last term; empty if a majority began it
  * @param displaced for each node, the last round in which its configuration lost to another
  */
 public record Lineage(
@@ -37,24 +37,27 @@ public record Lineage(
         trunk, ImmutableSortedMap.of(), 0, Optional.empty(), ImmutableSortedMap.of());
   }
 
-  /** This lineage, or empty if the term and the CIB imply it, so that it need not be stored. */
+  /**
+   * This lineage, or empty if it is the {@code plain} lineage of this term and CIB. That one can be
+   * computed again, and so need not be stored.
+   */
   public Optional<Lineage> unlessPlain(Epoch term, Cib cib) {
     return equals(plain(LinePosition.of(term, cib))) ? Optional.empty() : Optional.of(this);
   }
 
-  /** Whether the configuration descends from a term of the trunk. False on an emptied node. */
+  /** Whether the trunk has any term. False on a node whose stored CIB was erased. */
   public boolean isRooted() {
     return !trunk.term().equals(StoredCib.BEFORE_ALL);
   }
 
-  /** Whether any term outside the trunk is recorded. */
+  /** Whether a partition has ever begun a term that may conflict with another partition's. */
   public boolean hasBranched() {
     return !branches.isEmpty() || takeovers > 0 || isBranch(survivors);
   }
 
   /** Whether this lineage has all changes of {@code other}. Spec: {@code HistoriesNode!Covers}. */
   public boolean covers(Lineage other) {
-    // An emptied node counts its epochs from 1 again, so its positions only look old.
+    // A node whose stored CIB was erased counts epochs from 1 again, so a low term may be new.
     boolean comparable = other.isRooted() || !isRooted();
     return trunk.includes(other.trunk)
         && other.branches.entrySet().stream()
@@ -68,7 +71,8 @@ public record Lineage(
   }
 
   /**
-   * This lineage after its configuration has won a round. Spec: {@code HistoriesNode!Joined}.
+   * Merges the lineages of a join round into this one, whose configuration the round has chosen.
+   * Spec: {@code HistoriesNode!Joined}.
    *
    * @param members the lineage of each member of the round
    */
@@ -114,7 +118,10 @@ public record Lineage(
         displaced);
   }
 
-  /** Whether the node's configuration lost a round after {@code own}, even an unnoticed round. */
+  /**
+   * Whether this lineage records that the node's configuration lost to another in a round which
+   * {@code own}, the node's own lineage, lacks. The node may not have noticed that round.
+   */
   public boolean displaces(NodeName node, Lineage own) {
     return !Objects.equals(displaced.get(node), own.displaced.get(node));
   }

@@ -99,7 +99,6 @@ public final class LineageCodec {
     return Ascii.toLowerCase(basis.name());
   }
 
-  /** Reads the attribute {@code basis}. */
   public static Basis basis(Element element) throws CibException {
     return Arrays.stream(Basis.values())
         .filter(basis -> word(basis).equals(element.attribute("basis", "")))

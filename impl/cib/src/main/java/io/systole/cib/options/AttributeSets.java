@@ -28,7 +28,6 @@ public final class AttributeSets {
   private final References references;
   private final ZoneId zone;
 
-  /** Creates a reader for the sets of a whole document. */
   public AttributeSets(Element cib) {
     this(cib, References.of(cib));
   }
@@ -39,7 +38,7 @@ public final class AttributeSets {
         cib.at("configuration", "crm_config").flatMap(this::configuredZone).orElse(ZoneOffset.UTC);
   }
 
-  /** The configured time zone. Sets with a rule are skipped, because rules need the zone. */
+  /** The option {@code time-zone}. Sets with a rule are skipped: evaluating it needs the zone. */
   private Optional<ZoneId> configuredZone(Element options) {
     return sets(options, SetKind.CLUSTER_OPTIONS).stream()
         .filter(set -> set.child("rule").isEmpty())
@@ -137,7 +136,7 @@ public final class AttributeSets {
     return Score.parse(set.attribute("score", "0"), 0);
   }
 
-  /** The ids of the holder's own sets that have no rule: a pair put there always applies. */
+  /** The ids of an element's sets without a rule. A pair added to such a set always applies. */
   public static ImmutableList<String> unconditional(Element holder, SetKind kind) {
     return holder.children(kind.tag()).stream()
         .filter(set -> set.has("id") && set.children("rule").isEmpty())

@@ -7,7 +7,6 @@ import com.google.errorprone.annotations.Immutable;
 public sealed interface CibOption
     permits ClusterOption, ResourceOption, OperationOption, FencingOption {
 
-  /** The definition of the option. */
   OptionDefinition facts();
 
   /** The option's current name, as written in a CIB. */

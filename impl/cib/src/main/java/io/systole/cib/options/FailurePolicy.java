@@ -26,10 +26,10 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
   /** The time between a tolerated failure and the next try. */
   public static final Duration PAUSE = Duration.ofSeconds(2);
 
-  /** The most retries of a call. After these, a recurring monitor returns to its interval. */
+  /** The most quick retries of a call. A recurring monitor then waits its full interval. */
   public static final int MAX_TRIES = 10;
 
-  /** The three options that are passed in an order. */
+  /** The options of this policy that an order passes to the executor. */
   public static final ImmutableList<OperationOption> OPTIONS =
       ImmutableList.of(MAX_FAIL_IGNORE, MAX_FAIL_RESTART, FAIL_ESCALATION);
 
@@ -45,8 +45,8 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
   }
 
   /**
-   * Adds the defaults to the options of an operation. The operation's own {@code on-fail} takes
-   * precedence over a default that would override it.
+   * Adds the defaults to an operation's options. If the operation's own {@code on-fail} is no
+   * restart, defaults that would override it, such as {@code fail-escalation}, are dropped again.
    *
    * @param defaults a function that adds the missing defaults to {@code own}
    */
@@ -67,7 +67,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return Task.of(operation);
   }
 
-  /** The number of consecutive failures after which the executor just repeats the call. */
+  /** How many failures in a row the executor answers by just repeating the call. */
   public int tolerated() {
     if (isRecurringMonitor()) {
       return count(MAX_FAIL_IGNORE);
@@ -79,7 +79,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return Math.min(wanted, MAX_TRIES);
   }
 
-  /** The pause before the next try, after the tolerated failure with the given number. */
+  /** The pause before the next try; {@code failure} counts the tolerated failures so far. */
   public long pauseMillis(long failure) {
     if (intervalMillis == 0) {
       return PAUSE.toMillis();
@@ -87,7 +87,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return failure > MAX_TRIES ? intervalMillis : Math.min(intervalMillis, PAUSE.toMillis());
   }
 
-  /** The most time that tolerated failures can add, if each try takes {@code tryMillis}. */
+  /** The longest time that retries and their pauses add, if each try takes {@code tryMillis}. */
   public long addedMillis(long tryMillis) {
     long quick = Math.min(tolerated(), MAX_TRIES);
     return tolerated() * tryMillis
@@ -96,7 +96,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
   }
 
   /**
-   * The effective {@code on-fail} for a failure in the history; empty for the default.
+   * The reaction to a recorded failure, as a value of {@code on-fail}; empty for the default.
    *
    * @param counted the fail count of this operation on the node of the failure
    */
@@ -113,7 +113,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return escalation.equals("ban") ? "migrate" : escalation;
   }
 
-  /** The number of counted monitor failures on one node that lead to a restart. */
+  /** How many monitor failures on a node lead to a restart, before the reaction escalates. */
   public int restarts() {
     return isRecurringMonitor() ? count(MAX_FAIL_RESTART) : 0;
   }
@@ -124,12 +124,12 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
         && (options.usable(MAX_FAIL_RESTART).isPresent() || escalation().isPresent());
   }
 
-  /** Whether {@code max-fail-restart} and {@code fail-escalation} apply to this operation. */
+  /** Whether this kind of operation supports {@code max-fail-restart} and its escalation. */
   public boolean mayEscalate() {
     return isRecurringMonitor() || isRepeated();
   }
 
-  /** The value of {@code fail-escalation}, if it is possible for this operation. */
+  /** The value of {@code fail-escalation}; empty if unset or not allowed for this operation. */
   public Optional<String> escalation() {
     boolean promoted =
         task() == Task.PROMOTE

@@ -16,7 +16,6 @@ import java.util.Optional;
 public record NvPair(Element element) {
   public static final String TAG = "nvpair";
 
-  /** A new {@code <nvpair>}. */
   public static Element of(String id, String name, String value) {
     return Element.of(TAG, "id", id, "name", name, "value", value);
   }
@@ -28,7 +27,6 @@ public record NvPair(Element element) {
     return set.build();
   }
 
-  /** The pairs of a set. */
   public static ImmutableList<NvPair> in(Element set) {
     return set.children(TAG).stream().map(NvPair::new).collect(toImmutableList());
   }

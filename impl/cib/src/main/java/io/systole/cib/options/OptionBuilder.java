@@ -3,7 +3,7 @@ package io.systole.cib.options;
 import com.google.common.collect.ImmutableList;
 import java.util.OptionalLong;
 
-/** A builder for the definition of an option ({@code OptionFacts}). */
+/** Builds an {@code OptionDefinition}. */
 final class OptionBuilder {
 
   private final String word;
@@ -97,7 +97,7 @@ final class OptionBuilder {
     return this;
   }
 
-  /** Marks the option as accepted but without effect. */
+  /** Marks the option as one that a CIB may set, but that Systole ignores. */
   OptionBuilder notObeyed() {
     obeyed = false;
     return this;

@@ -33,12 +33,12 @@ public enum OptionType {
     return fieldName;
   }
 
-  /** Describes the syntax of a value. */
+  /** The allowed values in words, such as {@code true or false}. */
   public String words() {
     return words;
   }
 
-  /** Whether {@code text} is a value of this type. Always true for a choice. */
+  /** Whether {@code text} is a value of this type. The list of a choice is not checked here. */
   boolean reads(String text) {
     return switch (this) {
       case FLAG -> Values.strictFlag(text).isPresent();

@@ -26,7 +26,6 @@ public final class References {
     this.cib = cib;
   }
 
-  /** The references of a CIB. */
   public static References of(Element cib) {
     return new References(cib);
   }
@@ -42,7 +41,7 @@ public final class References {
     return index.get(id);
   }
 
-  /** Histories of operations are left out, since nothing refers to them. */
+  /** Indexes a tree by id. It skips {@code <lrm>}, because nothing refers to a history. */
   private static void index(Element element, Map<String, Element> into) {
     if (!element.id().isEmpty()) {
       into.putIfAbsent(element.id(), element);
@@ -113,12 +112,12 @@ public final class References {
   }
 
   private static boolean sameOperation(Element a, Element b) {
-    // Operations with the same name differ by role, and may have another interval in each role.
+    // The interval is not compared: an operation may have another interval in each role.
     return a.attribute("name", "").equals(b.attribute("name", ""))
         && a.attribute("role", "").equals(b.attribute("role", ""));
   }
 
-  /** The operations of a resource, its template applied, as {@code <op>}. */
+  /** The {@code <op>} elements of a resource. The caller must have applied its template. */
   public ImmutableList<Element> operations(Element resource) {
     return resource.child(OPERATIONS).stream()
         .map(this::resolve)

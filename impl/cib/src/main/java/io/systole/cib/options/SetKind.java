@@ -2,7 +2,6 @@ package io.systole.cib.options;
 
 /** The kinds of sets of name and value pairs. */
 public enum SetKind {
-  /** Options of the cluster. */
   CLUSTER_OPTIONS("cluster_property_set"),
   /** Options of a resource or operation, which the cluster reads. */
   OPTIONS("meta_attributes"),
@@ -17,7 +16,6 @@ public enum SetKind {
     this.tag = tag;
   }
 
-  /** The name of the element. */
   public String tag() {
     return tag;
   }

@@ -23,7 +23,10 @@ public record WatchdogWait(boolean automatic, Duration configured) {
     return automatic || configured.isPositive();
   }
 
-  /** The wait for a watchdog with this timeout; empty if the configured wait is too short. */
+  /**
+   * How long to wait until a watchdog with this timeout has certainly reset its node. Empty if the
+   * configured wait is less than twice the timeout, or the timeout is not positive.
+   */
   public Optional<Duration> forTimeout(Duration timeout) {
     Duration least = timeout.multipliedBy(2);
     return timeout.isPositive() && (automatic || configured.compareTo(least) >= 0)

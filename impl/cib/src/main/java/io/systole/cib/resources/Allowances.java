@@ -20,11 +20,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How many instances of each resource may be active. The ledger refuses orders that exceed these
- * limits, so this reader shares no code with the scheduler's assignment.
+ * How many instances of each resource may be active. The ledger checks the scheduler's plans
+ * against these limits, so this class shares no code with the scheduler's assignment.
  *
- * @param basis the digest of the configuration
- * @param resources the limits that differ from {@code other}, by configured resource id
+ * @param basis the digest of the configuration that the limits were read from
+ * @param resources the limits that differ from the default {@code other}, by configured resource id
  * @param machines for each guest node, the resource in which the guest runs
  * @param awaited for each remote or guest node, the resources that may have to start before its
  *     connection
@@ -43,7 +43,7 @@ public record Allowances(
   /** The instance limit of a clone without {@code clone-max}. */
   public static final int UNLIMITED = Integer.MAX_VALUE;
 
-  /** Each resource may run once. */
+  /** The limits without a configuration: each resource may run on one node. */
   public static final Allowances NONE =
       new Allowances(
           "",
@@ -72,7 +72,6 @@ public record Allowances(
         : read(ResolvedConfiguration.of(cib.root(), nowEpochSeconds), digest);
   }
 
-  /** The limits of a configuration. */
   public static Allowances of(ResolvedConfiguration configuration) {
     return read(configuration, "");
   }
@@ -98,9 +97,9 @@ public record Allowances(
   }
 
   /**
-   * Whether an operation must wait for a remote node whose claims are unknown. A migration need
-   * not, since the resource is known to be elsewhere. Nor need the start of a clone without a
-   * limit.
+   * Whether an operation must wait until the DC knows which resources the remote node {@code
+   * unheard} holds. A migration need not wait, since its resource is known to run elsewhere. Nor
+   * need the start of a clone without {@code clone-max}.
    */
   public boolean waitsFor(NodeName unheard, String resource, String operation) {
     Allowance allowed = of(resource);
@@ -147,8 +146,8 @@ public record Allowances(
     }
 
     /**
-     * The prerequisites of each remote node. If one of them may run on another remote node, the
-     * prerequisites of all remote nodes are used.
+     * For each remote node, the resources that may have to start before its connection. If one of
+     * those may itself run on a remote node, the resources for all remote nodes are listed.
      */
     ImmutableSortedMap<NodeName, ImmutableSortedSet<String>> awaited() {
       if (connections.isEmpty()) {
@@ -229,7 +228,7 @@ public record Allowances(
       }
     }
 
-    /** Without {@code clone-max}, each node may have an instance. */
+    /** A clone's limits. Without {@code clone-max} it may have an instance on each node. */
     private Allowance ofClone(Element clone, OptionValues options) {
       boolean unique =
           options.usable(ResourceOption.GLOBALLY_UNIQUE).isPresent()
@@ -247,7 +246,7 @@ public record Allowances(
           fencing);
     }
 
-    /** Whether the clone has a system service. Without parameters, its instances cannot differ. */
+    /** Whether the clone has a system service, whose instances are alike for lack of parameters. */
     private boolean hasService(Element clone) {
       return clone
           .descendants()

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Builds the implicit resources of a bundle, as if they had been configured. */
 public final class BundleElements {
 
-  /** A placeholder for the address, which is known only after the container is placed. */
+  /** Stands for the address of the container's host, which is known only after placement. */
   public static final String HOST = "#uname";
 
   private final BundleSpec bundle;
@@ -22,7 +22,7 @@ public final class BundleElements {
     this.bundle = bundle;
   }
 
-  /** The addresses and containers of all replicas. */
+  /** The implicit resources for the IP addresses and the containers of all replicas. */
   static Stream<Element> outside(BundleSpec bundle) {
     BundleElements parts = new BundleElements(bundle);
     return IntStream.range(0, bundle.replicas())

@@ -98,7 +98,7 @@ public record BundleSpec(
     return xml.child("primitive");
   }
 
-  /** Whether the containers run a managed resource, and the cluster can connect to them. */
+  /** Whether the bundle has a primitive, and an address or port by which to manage it. */
   public boolean connected() {
     boolean reachable = !addresses.isEmpty() || hasOwnPort();
     return content().isPresent() && reachable;

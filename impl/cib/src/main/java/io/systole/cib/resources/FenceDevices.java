@@ -149,7 +149,7 @@ public final class FenceDevices {
         : Optional.empty();
   }
 
-  /** Whether the device, and each group or clone that it is in, may run on the node. */
+  /** Whether the location constraints of the device, its group and its clone allow the node. */
   private boolean isAllowed(Nested nested, RuleInput input) {
     boolean optIn = !configuration.options().flag(ClusterOption.SYMMETRIC_CLUSTER);
     OptionalInt total = optIn ? OptionalInt.empty() : OptionalInt.of(0);

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The ids under which a cluster node may hold the configured resources. */
+/** Lists the resource ids that a cluster node may run, such as {@code web} or {@code ip:1}. */
 public final class HoldableIds {
 
   private final ResolvedConfiguration configuration;
@@ -22,7 +22,7 @@ public final class HoldableIds {
     this.allowed = Allowances.of(configuration);
   }
 
-  /** Maps each id to whether it can be promoted. Fence devices and connections are left out. */
+  /** For each id, whether it is promotable. Fence devices and remote connections are left out. */
   public static ImmutableSortedMap<String, Boolean> of(ResolvedConfiguration configuration) {
     HoldableIds all = new HoldableIds(configuration);
     configuration.element().child("resources").ifPresent(one -> one.children().forEach(all::add));

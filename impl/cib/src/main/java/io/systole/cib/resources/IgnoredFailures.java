@@ -3,14 +3,14 @@ package io.systole.cib.resources;
 import io.systole.xml.Element;
 
 /**
- * Finds the operations with {@code on-fail=ignore}. With that value the administrator lets a failed
- * stop, demotion or probe end a claim.
+ * Finds the operations with {@code on-fail=ignore}. If such a stop, demotion or probe fails, the
+ * ledger treats it as a success, and so may end the node's claim on the resource.
  */
 public final class IgnoredFailures {
 
   private IgnoredFailures() {}
 
-  /** Whether the failure of a non-recurring operation counts as a success. */
+  /** Whether a failure of this non-recurring operation of a resource counts as a success. */
   public static boolean include(ResolvedConfiguration configuration, String id, String operation) {
     Element written = configuration.references().find(Allowances.configuredId(id));
     Element primitive =

@@ -27,7 +27,7 @@ final class LaunchOptions {
     return options.toString();
   }
 
-  /** The folders that only this replica has, separated by commas. */
+  /** The host folders that are mounted into this replica only, separated by commas. */
   String folders() {
     return String.join(",", folders);
   }

@@ -74,7 +74,7 @@ public final class LocationConstraint {
     return pattern.isPresent();
   }
 
-  /** The subject for a top-level resource, if the pattern selects the resource's id. */
+  /** The top-level resource {@code id} as a subject; empty unless the pattern selects it. */
   public Optional<Subject> matched(String id) {
     if (pattern.isEmpty()) {
       return Optional.empty();

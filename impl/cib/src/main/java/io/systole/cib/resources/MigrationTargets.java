@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Computes the nodes to which a resource may migrate. The ledger relies on this reader, so it
- * shares no code with the scheduler's assignment. It evaluates no rule.
+ * Computes the nodes to which a resource may migrate, without evaluating rules. It shares no code
+ * with the scheduler's assignment, because the ledger uses it to check the scheduler's plans.
  */
 public final class MigrationTargets {
 
@@ -25,11 +25,11 @@ public final class MigrationTargets {
   private final List<NodeDefinition> nodes;
   private final boolean probes;
 
-  /** The node scores of the locations that apply to all roles, by the id that they name. */
+  /** The node scores of location constraints for all roles, by the resource or tag they name. */
   private final ListMultimap<String, LocationConstraint.NodeScore> scores =
       MultimapBuilder.treeKeys().arrayListValues().build();
 
-  /** The locations that may switch off the probes on a node that they do not name. */
+  /** The constraints whose {@code resource-discovery} may forbid probes on unnamed nodes. */
   private final List<LocationConstraint> restrictions = new ArrayList<>();
 
   public MigrationTargets(ResolvedConfiguration configuration) {
@@ -42,9 +42,9 @@ public final class MigrationTargets {
   }
 
   /**
-   * The nodes from which no location constraint bans the primitive by node name.
+   * The nodes that may run the primitive, judged only by bans that name a node.
    *
-   * @param isMachine whether the primitive runs a guest, and so needs a cluster node
+   * @param isMachine whether the primitive runs a guest node, and so needs a cluster node
    */
   ImmutableSortedSet<NodeName> of(String primitive, boolean isMachine) {
     return ImmutableSortedSet.copyOf(
@@ -59,8 +59,8 @@ public final class MigrationTargets {
   }
 
   /**
-   * Whether a probe on the node is harmless: the probe would run there anyway, or a location
-   * constraint for the resource names the node.
+   * Whether it is harmless to probe the primitive on the node. It is if the cluster would probe it
+   * there anyway, or if one of its location constraints names the node.
    */
   public boolean canProbe(String primitive, NodeName node) {
     return scoresOf(primitive, node).findAny().isPresent()

@@ -50,7 +50,7 @@ public record NodeDefinition(
     return new NodeDefinition(name, name, NodeKind.GUEST, Optional.empty(), bundle);
   }
 
-  /** A node that is listed keeps its id and attributes when it turns out to be a guest. */
+  /** Turns a node of the nodes section into a guest node, which keeps its id and attributes. */
   private static NodeDefinition asGuest(NodeDefinition known, NodeDefinition guest) {
     return new NodeDefinition(known.id, known.name, NodeKind.GUEST, known.listed, guest.bundle);
   }

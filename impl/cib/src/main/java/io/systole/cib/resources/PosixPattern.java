@@ -16,7 +16,6 @@ import java.util.regex.PatternSyntaxException;
  */
 public final class PosixPattern {
 
-  /** The maximum length of a pattern. */
   public static final int MAX_LENGTH = 1024;
 
   /** The maximum nesting depth of groups. */

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Finds the primitives that may have to start before a primitive, by groups and orderings. The
- * ledger relies on this reader, so it shares no code with the scheduler.
+ * Finds the primitives that groups and orderings may require to start before a primitive. It shares
+ * no code with the scheduler, because the ledger uses it to check the scheduler's plans.
  */
 final class Prerequisites {
 
@@ -40,7 +40,10 @@ final class Prerequisites {
     earlier.put(connection, machine);
   }
 
-  /** The given primitives and all their possible prerequisites. Unclear cases are included. */
+  /**
+   * The given primitives, and all primitives that may have to start before them. A primitive is
+   * also included if it is unclear whether it has to.
+   */
   ImmutableSortedSet<String> of(Collection<String> primitives) {
     Traverser<String> traverser =
         Traverser.forGraph(primitive ->

@@ -33,16 +33,11 @@ public final class ResolvedConfiguration {
     this.options = ClusterOptions.of(cib, nowEpochSeconds);
   }
 
-  /**
-   * Resolves a CIB.
-   *
-   * @param nowEpochSeconds the moment for which rules are evaluated
-   */
+  /** @param nowEpochSeconds the moment for which rules are evaluated */
   public static ResolvedConfiguration of(Element cib, long nowEpochSeconds) {
     return new ResolvedConfiguration(cib, nowEpochSeconds);
   }
 
-  /** The element {@code <configuration>}. */
   public Element element() {
     return configuration;
   }
@@ -60,17 +55,15 @@ public final class ResolvedConfiguration {
     return input;
   }
 
-  /** The cluster options. */
   public OptionValues options() {
     return options;
   }
 
-  /** The members of tags, and the resources that are made from templates. */
+  /** Maps each tag to its members, and each template to the resources made from it. */
   public ImmutableMap<String, ImmutableList<String>> tags() {
     return Tags.of(configuration, references);
   }
 
-  /** The options of a resource, see {@link ResourceOptions}. */
   public ResourceOptions resourceOptions() {
     return new ResourceOptions(sets, configuration);
   }

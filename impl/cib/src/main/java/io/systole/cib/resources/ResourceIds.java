@@ -22,12 +22,15 @@ final class ResourceIds {
     Multimaps.invertFrom(members, owners);
   }
 
-  /** The primitives in a resource or tag, or the primitives made from a template. */
+  /** The primitives that a constraint means when it names this resource, tag or template. */
   Set<String> members(String id) {
     return members.get(id);
   }
 
-  /** The ids that stand for a primitive, including the primitive's own id. */
+  /**
+   * The ids by which a constraint can refer to a primitive: its own id, and those of its group,
+   * clone, bundle, tags and template.
+   */
   Set<String> owners(String primitive) {
     return owners.get(primitive);
   }

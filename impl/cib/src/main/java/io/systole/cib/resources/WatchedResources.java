@@ -20,7 +20,6 @@ public final class WatchedResources {
     this.configuration = configuration;
   }
 
-  /** The ids of the watched primitives. */
   public static ImmutableSortedSet<String> of(ResolvedConfiguration configuration) {
     WatchedResources reader = new WatchedResources(configuration);
     if (!configuration.options().flag(ClusterOption.MAINTENANCE_MODE)) {
@@ -47,7 +46,7 @@ public final class WatchedResources {
     }
   }
 
-  /** Fence devices and connections are skipped, because they have no process to watch. */
+  /** Skips fence devices and remote connections, because they have no process to watch. */
   private void primitive(Element primitive, Map<String, String> around) {
     OptionValues options = OptionValues.of(options(primitive, around));
     if (options.flag(ResourceOption.MONITOR_ON_EVIDENCE)

@@ -23,7 +23,6 @@ public final class RuleExplainer {
 
   private RuleExplainer() {}
 
-  /** Why {@code rule} holds or does not. */
   public static Explanation explain(Element rule, RuleInput input) {
     ImmutableList.Builder<Explanation> parts = ImmutableList.builder();
     for (Element condition : rule.children()) {
@@ -73,9 +72,7 @@ public final class RuleExplainer {
         shown.get(), holds ? RuleStatus.IN_EFFECT : otherwise, reason, ImmutableList.of());
   }
 
-  /**
-   * @param ofResource the resource's settings, from which the condition may take its value
-   */
+  /** @param ofResource the resource's parameters or meta-attributes, for {@code value-source} */
   private static String attribute(
       Redacted<Element> condition,
       String name,

@@ -100,7 +100,7 @@ public final class Rules {
     return now < moment;
   }
 
-  /** The start or the end that a date expression gives. */
+  /** The {@code start} or {@code end} of a date expression, in seconds since 1970. */
   static OptionalLong moment(Element condition, String attribute, RuleInput input) {
     return Dates.parse(condition.attribute(attribute, ""), input.nowEpochSeconds(), input.zone());
   }

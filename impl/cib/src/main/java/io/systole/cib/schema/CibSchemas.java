@@ -67,7 +67,6 @@ public final class CibSchemas {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** Whether a document is valid by a grammar. */
   public boolean accepts(Element document, GrammarName name) {
     return judge(document, name).isEmpty();
   }

@@ -82,7 +82,7 @@ public final class Grammar {
     } catch (EnoughFindings e) {
       return findings.all();
     } catch (StackOverflowError e) {
-      // Regular expressions with repeated groups, as for lists, use stack for each repetition.
+      // A very long list overflows the stack, since a regex recurses for each repeated group.
       return ImmutableList.<Finding>builder()
           .addAll(findings.all())
           .add(

@@ -14,7 +14,7 @@ final class GrammarFindings implements ErrorHandler {
   /** Separates the problem from the expected content in the validator's messages. */
   private static final String EXPECTED = "; expected ";
 
-  /** Separates the problem from the requirement in messages about an invalid value. */
+  /** In the validator's message on an invalid value, the text before what the value must be. */
   private static final String DEMANDED = "; must ";
 
   private final ElementEvents events;

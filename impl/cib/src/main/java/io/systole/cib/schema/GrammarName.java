@@ -34,7 +34,7 @@ public enum GrammarName {
   V3_9("pacemaker-3.9"),
   V3_10("pacemaker-3.10"),
   V4_0("pacemaker-4.0"),
-  /** The experimental schema beside 3.9. It is not part of the upgrade sequence. */
+  /** Pacemaker's experimental schema, a variant of 3.9. No upgrade passes through it. */
   NEXT("pacemaker-next");
 
   /** The value of {@code validate-with} that disables validation. */

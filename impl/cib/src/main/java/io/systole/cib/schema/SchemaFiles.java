@@ -21,7 +21,6 @@ public final class SchemaFiles extends AbstractResolver {
     return SCHEME + ":/" + file;
   }
 
-  /** Whether there is such a file. */
   static boolean exists(String file) {
     return SchemaFiles.class.getResource("/schemas/" + file) != null;
   }

@@ -23,9 +23,9 @@ public final class SchemaGuard {
   private SchemaGuard() {}
 
   /**
-   * Refuses the result of edits if they make the configuration invalid. Existing faults are
-   * tolerated while the CIB names the same grammar, so that the CIB can be repaired in steps. With
-   * {@code validate-with="none"} only the placeholder of a secret is refused.
+   * Turns an applied change into a refusal if it makes the configuration invalid. Earlier errors
+   * are tolerated while the CIB names the same grammar, so that it can be repaired in steps. Even
+   * with {@code validate-with="none"}, a new value must not contain {@code (hidden)}.
    */
   public static EditResult judged(Cib before, EditResult result) {
     return result instanceof EditResult.Applied applied
@@ -64,7 +64,7 @@ public final class SchemaGuard {
     return added.isEmpty() ? Optional.empty() : Optional.of(refused(added));
   }
 
-  /** Finds a newly written placeholder of a hidden secret. It must not replace the real secret. */
+  /** Finds a new value with {@code (hidden)}, which must not overwrite the secret it masks. */
   private static Optional<Element> newPlaceholder(Element before, Element after) {
     return changed(before, after)
         .filter(one ->
@@ -75,7 +75,7 @@ public final class SchemaGuard {
         .findFirst();
   }
 
-  /** The elements that may be new. If only values differ, unchanged subtrees are skipped. */
+  /** The elements of {@code after} that may have changed. Most equal subtrees are skipped. */
   private static Stream<Element> changed(Element before, Element after) {
     return before.children().size() != after.children().size()
         ? after.descendants()
@@ -93,7 +93,7 @@ public final class SchemaGuard {
 
   private static EditResult.Refused refused(ImmutableList<Finding> added) {
     Finding first = added.getFirst();
-    // A message is a single line, so line 1 would not help its author.
+    // An edit sent in a message is all on line 1, so that line number would not help.
     String line = first.line() <= 1 ? "" : lenientFormat("line %s: ", first.line());
     String more = added.size() == 1 ? "" : lenientFormat(" (and %s more)", added.size() - 1);
     return new EditResult.Refused(EditFault.INVALID, line + words(first) + more, first.remedy());

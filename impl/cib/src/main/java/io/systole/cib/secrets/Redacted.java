@@ -25,7 +25,7 @@ public final class Redacted<T> {
     return new Redacted<>(SecretRule.STANDARD.element(element));
   }
 
-  /** Hides the secrets of settings by name, such as parameters or node attributes. */
+  /** Hides the secrets in a map of settings, such as parameters or node attributes. */
   public static Redacted<Map<String, String>> of(Map<String, String> settings) {
     return new Redacted<>(
         Collections.unmodifiableMap(Maps.transformEntries(settings, SecretRule.STANDARD::value)));

@@ -38,8 +38,8 @@ public final class SecretNames {
           "hexadecimal_kg");
 
   /**
-   * Short words that only count on their own: {@code db_pass} and {@code dbPass}, but not {@code
-   * bypass}.
+   * Words too short to be searched like the parts above: {@code db_pass} and {@code dbPass} name
+   * secrets, but {@code bypass} does not.
    */
   private static final Pattern WORDS =
       Pattern.compile("(?i:pwd)|(?<![A-Za-z])(?i:pass)(?![a-z])|(?<=[a-z])Pass(?![a-z])");

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class SecretRule {
 
-  /** The rule for the names of {@link SecretNames}. */
+  /** The rule that treats only the names of {@link SecretNames} as secret. */
   public static final SecretRule STANDARD = new SecretRule(_ -> false);
 
   /** A name before its value: {@code name=}, {@code --name } or {@code "name":}. */
@@ -32,7 +32,7 @@ public final class SecretRule {
       Pattern.compile(
           "'([^'\\n]*+)'|\"([^\"\\n]*+)\"|&quot;(.*?)&quot;|\\{([^}\\n]*+)}|([^\\s,\"]++)");
 
-  /** The rest of a word that a shell has quoted as a whole. */
+  /** The value in a shell-quoted word such as {@code 'name=a b'}, up to the closing quote. */
   private static final Pattern QUOTED_REST = Pattern.compile("([^'\\n]++)(?=')");
 
   /** The login of a URL, and the password in {@code user=NAME%PASSWORD} of CIFS. */
@@ -99,7 +99,7 @@ public final class SecretRule {
         .toList();
   }
 
-  /** The secrets of a setting. For a login, the password is also listed on its own. */
+  /** The secrets in a setting's value. Of {@code user:password}, the password is listed too. */
   public List<String> secrets(String name, String value) {
     return isSecret(name)
         ? List.of(value)

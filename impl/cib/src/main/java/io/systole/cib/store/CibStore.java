@@ -72,7 +72,7 @@ public final class CibStore {
       files.write(TEMPORARY, StoredCibFormat.write(stored));
       files.sync(TEMPORARY);
       files.rename(TEMPORARY, name(next));
-      // The number is used up from here on, even if the sync should fail.
+      // A file with this generation number exists now, so do not reuse it even if the sync fails.
       generation = next;
       files.syncFolder();
     } catch (IOException e) {
@@ -84,8 +84,8 @@ public final class CibStore {
   }
 
   /**
-   * A process that was killed during a save may have left a generation that is readable but not on
-   * stable storage. Sync it before other nodes learn of it, so that it cannot be lost afterwards.
+   * Syncs a generation's file and the folder. A process that was killed during a save may have left
+   * the file readable but not on stable storage, and other nodes are about to rely on it.
    */
   private void makeSafe(String name) throws IOException {
     files.sync(name);

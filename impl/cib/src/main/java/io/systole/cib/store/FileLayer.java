@@ -13,7 +13,6 @@ public interface FileLayer {
   /** The names in the folder, in any order. */
   ImmutableList<String> list() throws IOException;
 
-  /** Reads a whole file. */
   byte[] read(String name) throws IOException;
 
   /** Makes the file, or empties it, and writes {@code content} into it. */

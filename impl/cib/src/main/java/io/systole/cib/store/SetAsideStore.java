@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps the configurations that lost against a diverged configuration, one file each. A dismissed
- * file is only renamed; only an administrator deletes it. Not thread-safe.
+ * When two partitions have both changed the configuration, one version loses. This class keeps each
+ * such version in a file. Dismissing a file only renames it; only an administrator deletes it. Not
+ * thread-safe.
  */
 public final class SetAsideStore {
 
@@ -49,7 +50,7 @@ public final class SetAsideStore {
     return any;
   }
 
-  /** The file name of a configuration. Equal configurations share a file. */
+  /** The file name for a configuration, made of its version and the start of its digest. */
   public static String name(Cib cib) {
     return PREFIX
         + cib.version()

@@ -20,8 +20,8 @@ import java.util.Optional;
  * a comment with the digest of all preceding bytes. Digest and content share one file, so they are
  * always replaced together.
  *
- * <p>Format 2 adds the lineage, and is written only if there is one. The lineage is an attribute,
- * because a reader of format 1 would take a file with a second child for damaged.
+ * <p>Format 2 adds the lineage, and is written only if there is one. The lineage is stored in an
+ * attribute, because a reader of format 1 treats a second child of {@code <stored-cib>} as damage.
  */
 final class StoredCibFormat {
 

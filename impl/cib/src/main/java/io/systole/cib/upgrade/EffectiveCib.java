@@ -17,7 +17,7 @@ public final class EffectiveCib {
   private static final GrammarName NEWEST_UPGRADED = GrammarName.V2_10;
   private static final String VALIDATE_WITH = "validate-with";
 
-  /** The last upgrade, cached because a running cluster plans often with one configuration. */
+  /** Caches the last upgrade, since the scheduler reads the same configuration for many plans. */
   private static final AtomicReference<Optional<Remembered>> LAST =
       new AtomicReference<>(Optional.empty());
 
@@ -56,7 +56,10 @@ public final class EffectiveCib {
                 .toList());
   }
 
-  /** Tries later schemas too: as in Pacemaker, a CIB may need a later schema than it declares. */
+  /**
+   * Upgrades a CIB from the first schema that accepts it: the declared one or a later one. As in
+   * Pacemaker, a CIB may need a later schema than it declares.
+   */
   private static Element upgrade(Element cib, GrammarName own) {
     return Stream.of(own, GrammarName.V1_3, NEWEST_UPGRADED)
         .filter(name -> name.compareTo(own) >= 0 && CibSchemas.shared().accepts(cib, name))

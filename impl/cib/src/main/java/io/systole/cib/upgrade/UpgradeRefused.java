@@ -15,7 +15,6 @@ public final class UpgradeRefused extends Exception {
     this.findings = findings;
   }
 
-  /** Returns the validation errors. */
   public ImmutableList<Finding> findings() {
     return findings;
   }

@@ -64,7 +64,7 @@ public final class Values {
         : Optional.of(Duration.of(micros.getAsLong(), ChronoUnit.MICROS));
   }
 
-  // --- as tolerant as the scheduler ------------------------------------------------------------
+  // --- lenient: as tolerant as Pacemaker's scheduler -------------------------------------------
 
   public static boolean isTrue(String value) {
     return strictFlag(value).orElse(false);
@@ -122,7 +122,7 @@ public final class Values {
     return c == ' ' || (c >= '\t' && c <= '\r');
   }
 
-  /** The end of the number that starts at {@code from}, or -1 if none does. */
+  /** The index after the number that starts at {@code from}; -1 if no number starts there. */
   private static int afterNumber(String text, int from, int mostDigits) {
     boolean signed = from < text.length() && (text.charAt(from) == '+' || text.charAt(from) == '-');
     int first = signed ? from + 1 : from;

@@ -26,13 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CibXPath {
 
-  /** The maximum length of an expression. */
   public static final int MAX_LENGTH = 4096;
 
   /** The maximum nesting depth of parentheses and predicates. */
   public static final int MAX_DEPTH = 32;
 
-  /** The most names, numbers and strings in an expression. This also limits steps and operators. */
+  /** The limit on names, numbers and strings in an XPath, and thus on its steps and operators. */
   public static final int MAX_PARTS = 512;
 
   private static final int PARTS_PER_VISIT = 16;

@@ -127,7 +127,7 @@ final class PathFactory extends DefaultXPathFactory {
       return new Union(left.simplify(), right.simplify());
     }
 
-    /** Collects a whole chain of unions, which nests to the left, and sorts the result once. */
+    /** Evaluates {@code a | b | c} in one loop, so that the matches are sorted only once. */
     @Override
     public Object evaluate(Context context) throws JaxenException {
       Set<Object> found = new LinkedHashSet<>();

@@ -4,8 +4,9 @@ package io.systole.cib.xpath;
 public final class XPathBudget {
 
   /**
-   * The most visits of elements, attributes and values, which take some tenths of a second. In an
-   * expression with many parts each visit costs more, since a node may be compared with every part.
+   * How many elements, attributes and values one request may visit. That takes some tenths of a
+   * second. A visit counts several times in an expression with many names and values, since the
+   * visited XML node may be compared with each of them.
    */
   public static final long MAX_VISITS = 2_000_000;
 

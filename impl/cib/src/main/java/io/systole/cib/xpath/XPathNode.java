@@ -45,7 +45,6 @@ abstract sealed class XPathNode {
     return Integer.compare(a.place, b.place);
   }
 
-  /** Returns the document that contains this node. */
   abstract Document document();
 
   /** The document node, which is the parent of the root element. */

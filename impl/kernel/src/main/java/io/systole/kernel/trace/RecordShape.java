@@ -90,7 +90,7 @@ final class RecordShape {
     }
   }
 
-  /** Whether a trace leaves a component with this value out. */
+  /** Whether a trace omits a component: it is {@code OmittedIfEmpty}, and is empty or 0. */
   boolean omits(int index, @Nullable Object value) {
     return (Optional.empty().equals(value) || Long.valueOf(0).equals(value))
         && components[index].isAnnotationPresent(OmittedIfEmpty.class);
@@ -112,7 +112,7 @@ final class RecordShape {
 
   private static MethodHandle accessor(Class<?> type, RecordComponent component) {
     try {
-      // Use private access, because a machine may have records that are not public.
+      // Use a private lookup, because the record class may not be public.
       return MethodHandles.privateLookupIn(type, MethodHandles.lookup())
           .unreflect(component.getAccessor())
           .asType(MethodType.methodType(Object.class, Object.class));

@@ -25,13 +25,16 @@ public record TraceHeader(
   /** The version that this code writes and reads. */
   public static final int VERSION = 1;
 
-  /** The constant that marks a partial trace: other processes of the run have their own traces. */
+  /** A key of {@code constants}. It marks a trace that covers only some processes of a run. */
   public static final String PART = "part";
 
-  /** The constant that names the configured nodes, with spaces between them. */
+  /** The key in {@code constants} for the configured nodes, separated by spaces. */
   public static final String EXPECTED = "expected";
 
-  /** The constant with the number of the first step that stands alone and belongs to no run. */
+  /**
+   * The key in {@code constants} for the number of the first isolated step. From there on, each
+   * step stands alone and is not part of a run.
+   */
   public static final String SINGLE_STEPS = "single-steps";
 
   public static TraceHeader of(

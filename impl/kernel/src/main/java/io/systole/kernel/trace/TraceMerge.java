@@ -162,12 +162,12 @@ public final class TraceMerge {
     if (parts.stream().noneMatch(part -> part.cut)) {
       return waiting;
     }
-    // The remaining steps wait for messages from a step that was left out.
+    // The remaining steps wait for messages that were sent in the cut-off end of a trace.
     parts.forEach(part -> part.cut = true);
     return Optional.empty();
   }
 
-  /** Whether a process sent the message after its trace was read. */
+  /** Whether the message is from a later step than the last one in its sender's trace. */
   private boolean isAfterTheEnd(String id) {
     String[] parts = id.split("/", -1);
     if (parts.length != 4) {
@@ -186,7 +186,7 @@ public final class TraceMerge {
     sent.addAll(line.sends());
   }
 
-  /** The first header, with the nodes and the specifications of all headers. */
+  /** The merged header: a copy of the first, with the nodes and specifications of all headers. */
   private static Json.Members header(List<Json.Members> headers) {
     Set<String> nodes = new TreeSet<>();
     Set<String> specs = new TreeSet<>();

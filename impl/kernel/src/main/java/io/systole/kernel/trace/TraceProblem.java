@@ -1,13 +1,12 @@
 package io.systole.kernel.trace;
 
 /**
- * A reason why a trace cannot have been written by a correct run.
+ * A defect in a trace, which shows that no correct run can have written it.
  *
  * @param line the line in the file, from 1
  */
 public record TraceProblem(Kind kind, long line, String detail) {
 
-  /** The ways in which a trace can be wrong. */
   public enum Kind {
     /** The last line ends too early: the run was cut off while it wrote. */
     TRUNCATED,
@@ -25,7 +24,7 @@ public record TraceProblem(Kind kind, long line, String detail) {
     BROKEN_CHAIN,
     /** A state or a step does not match its digest. */
     WRONG_DIGEST,
-    /** A refused step has changed the state or had effects. */
+    /** A step has refused its event, but has changed the state or had effects anyway. */
     REFUSAL_WITH_EFFECT,
     /** A message was received that no earlier step had sent. */
     UNKNOWN_MESSAGE,
@@ -35,7 +34,7 @@ public record TraceProblem(Kind kind, long line, String detail) {
     NOT_AS_SPECIFIED,
     /** A machine received a value that differs from the value sent. */
     NOT_AS_SENT,
-    /** The steps of the run together break a promise. */
+    /** The run as a whole breaks one of Systole's promises, such as "no resource runs twice". */
     BROKEN_PROMISE
   }
 

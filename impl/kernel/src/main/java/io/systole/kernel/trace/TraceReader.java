@@ -19,7 +19,7 @@ import java.util.TreeSet;
  */
 public final class TraceReader {
 
-  /** The most problems that are reported. Further problems would add no information. */
+  /** Reading stops after this many problems. Further ones would add no information. */
   public static final int MAX_PROBLEMS = 100;
 
   private final List<TraceProblem> problems = new ArrayList<>();
@@ -145,7 +145,7 @@ public final class TraceReader {
     }
   }
 
-  /** Checks the digest of a whole step, without the index, which changes in a merge. */
+  /** Checks the digest over all fields of a step except {@code i}, which a merge renumbers. */
   private void checkWhole(String who, Json.Members step) {
     String actual =
         CanonicalJson.digest(
