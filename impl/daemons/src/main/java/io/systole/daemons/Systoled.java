@@ -149,7 +149,7 @@ public final class Systoled {
             : Optional.empty();
     Logs.configure(file, options.verbose() ? Level.FINE : Level.INFO);
     if (!options.logFile() && System.getenv("JOURNAL_STREAM") != null) {
-      // A supervisor under systemd has started this process, with a file as its output.
+      // A supervisor under systemd has redirected our output to a file. Log to journald too.
       JournaldHandler.attach(JournaldHandler.SOCKET, Logger.getLogger(""));
     }
   }
@@ -216,8 +216,8 @@ public final class Systoled {
   }
 
   /**
-   * Cleans up after the daemons have ended. A fenced node halts all its resources. A node that has
-   * stopped cleanly forgets its resources.
+   * Cleans up after the daemons have ended. A fenced node halts all its resources. After a clean
+   * stop, the executor's journal keeps only the claims.
    */
   private static Exit halted(Exit exit, NodeConfiguration configuration) {
     if (exit == Exit.FENCED) {
@@ -311,7 +311,7 @@ public final class Systoled {
     }
   }
 
-  /** Defers a slow preparation, so that it does not delay the start that the cluster awaits. */
+  /** Runs slow set-up work later, so that it does not delay the start of this node. */
   private static void afterTheStart(Runnable preparation) {
     HousekeepingThread.in(
         Duration.ofSeconds(2),
@@ -319,7 +319,7 @@ public final class Systoled {
           try {
             preparation.run();
           } catch (RuntimeException | LinkageError e) {
-            // An update may just have replaced the files of this build.
+            // This can happen if an update has just replaced the files of the running build.
             log().log(Level.WARNING, "a preparation has failed: " + e, e);
           }
         });
@@ -364,7 +364,7 @@ public final class Systoled {
         (misconfigured ? Exit.CONFIGURATION : Exit.INTERNAL).status());
   }
 
-  /** An uncaught exception ends the process. During the closing, only one in main does so. */
+  /** An uncaught exception ends the process; while roles close, only one of the main thread. */
   private static void uncaught(Throwable cause) {
     Thread thread = Thread.currentThread();
     try {

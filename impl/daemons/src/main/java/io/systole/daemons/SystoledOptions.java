@@ -16,7 +16,6 @@ import java.util.List;
  */
 record SystoledOptions(String role, Path config, boolean logFile, boolean verbose) {
 
-  /** An invalid command line. The message names the mistake. */
   static final class UsageException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -8,19 +8,18 @@ import java.util.function.Function;
  * The users that may send a request. Root and the daemons' user may send all requests.
  *
  * @param senders the kind of users that are admitted
- * @param parts finds the CIB elements to check: for {@link Senders#READERS} and {@link
- *     Senders#WRITERS} the parts that a request touches, for {@link Senders#FILTERED} the part that
- *     stands for one element of the answer
+ * @param parts finds the CIB elements whose access rights are checked. For {@link Senders#READERS}
+ *     and {@link Senders#WRITERS} it receives the request. For {@link Senders#FILTERED} it receives
+ *     each entry of the answer, and returns the CIB element that guards this entry
  */
 record RequestRule(Senders senders, Function<Element, ImmutableList<Element>> parts) {
 
-  /** Kinds of users. */
   enum Senders {
     /** Only root and the daemons' user. */
     DAEMONS,
     /** Everybody who may connect. */
     ADMITTED,
-    /** Everybody who may connect. The CIB manager itself applies the access control lists. */
+    /** Everybody who may connect. The CIB manager checks the access lists as it answers. */
     LISTS,
     /** Everybody whom no access control list restricts. */
     UNRESTRICTED,

@@ -9,9 +9,9 @@ import io.systole.daemons.access.RequestRule.Senders;
 import io.systole.xml.Element;
 
 /**
- * The table of permitted senders for the requests of all roles. An action without a CIB element of
- * its own needs the right to the CIB element that the action finally changes. The page
- * docs/reference/requests.md has the same table, and a test compares the two.
+ * The table of permitted senders for the requests of all roles. A request that is no edit of the
+ * CIB needs the right to the CIB element that it finally changes, such as a node's status for a
+ * fencing. The page docs/reference/requests.md has the same table, and a test compares the two.
  */
 public final class RequestRules {
 

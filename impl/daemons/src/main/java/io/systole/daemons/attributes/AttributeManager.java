@@ -52,7 +52,10 @@ final class AttributeManager {
   private final Map<Long, Waiting> waiting = new HashMap<>();
   private final PublishedAttributes published;
 
-  /** Subscriptions that await the other nodes' values. A DC would delete missing attributes. */
+  /**
+   * Subscriptions that wait until the other nodes' attributes have arrived. Given an incomplete
+   * list, a DC would delete the missing attributes from the CIB.
+   */
   private final List<IpcRequest> subscribing = new ArrayList<>();
 
   private boolean wasSynchronised;
@@ -122,12 +125,12 @@ final class AttributeManager {
     PromotionAttributes.ofScore(key.name()).ifPresent(resource -> endHold(key.node(), resource));
   }
 
-  /** Removes the promotion hold: an agent has set or deleted its promotion score. */
+  /** Deletes a resource's promotion hold, because its agent has set or deleted its score. */
   private void endHold(NodeName node, String resource) {
     AttributeKey hold = new AttributeKey(node, PromotionAttributes.hold(resource));
     if (machine.state().table().text(hold).isPresent()) {
       AttributeEdit removal = AttributeEdit.parse(hold, Optional.empty(), CibWritePolicy.UNSAID);
-      // If too many changes wait, the agent's next call removes the hold.
+      // If this is refused because too many changes wait, the agent's next update retries it.
       machine.step(
           new AttributesEvent.ChangeRequested(++handles, removal), new Cause.Local("score"));
     }
@@ -210,7 +213,7 @@ final class AttributeManager {
                   id.orElseThrow(), AttributesMessageCodec.encode(multicast.message())));
       case AttributesEffect.ReplyToClient reply -> answer(reply);
       case AttributesEffect.NotifySubscribers changed -> {
-        // A value from another node's snapshot may have been in the CIB for a long time.
+        // Skip the delay for a value from another node's snapshot: it may long be in the CIB.
         if (merging) {
           published.publish(changed.key());
         } else {

@@ -17,8 +17,9 @@ import java.util.function.Supplier;
 
 /**
  * The attributes that subscribers, and thus the CIB, receive. Private attributes are left out, and
- * changes are held back for their delay. The delay is per name and not per node, so that a fault
- * that all nodes notice in turn moves no resource. Only the role's event loop may use this.
+ * a change of an attribute that has a delay is held back. All nodes' values of one attribute share
+ * a timer, so that a fault that the nodes notice one after another moves no resource. Only the
+ * role's event loop may use this.
  */
 final class PublishedAttributes {
 

@@ -52,7 +52,7 @@ final class AbandonedChanges {
     this.proposer = proposer;
   }
 
-  /** Ties a temporary change to its connection. Any other change stays as it is. */
+  /** Adds this node and the client's connection to the author of a temporary change. */
   CibChange tied(CibChange change, Peer client) {
     if (!(change.author().orElse(Author.Simple.ADMINISTRATOR) instanceof Author.Command command)) {
       return change;
@@ -102,7 +102,7 @@ final class AbandonedChanges {
     }
   }
 
-  /** The ids of the elements to remove. Without a term, no change is possible. */
+  /** The ids of the abandoned elements. Empty without a term, since nothing can change then. */
   private Set<String> abandoned() {
     Set<String> ids = new TreeSet<>();
     if (!changes.isEmpty() && replica.get().hasTerm()) {

@@ -13,16 +13,17 @@ import java.util.function.Supplier;
 import java.util.logging.Level;
 
 /**
- * Keeps the answer to one costly question current, so that no command waits for it. The work begins
- * with the first question, runs beside the event loop, and takes at most a tenth of the time.
+ * Caches the answer to one costly {@code <query>}, so that no command waits for it. From the first
+ * request on, the answer is recomputed outside the event loop after each change of the CIB. Pauses
+ * limit that work to a tenth of the time.
  *
- * <p>For the loop of the CIB manager alone.
+ * <p>Only the loop of the CIB manager may use this.
  */
 final class CachedAnswer {
-  /** The CIB has to be unchanged for this time, so a recovery is not slowed down. */
+  /** Recompute only when the CIB is unchanged for this long, so as not to slow a recovery. */
   private static final Duration CALM = Duration.ofSeconds(5);
 
-  /** The age at which a request renews the answer, because rules depend on the time. */
+  /** A request for an older answer has it recomputed, since rules depend on the time. */
   private static final Duration FRESH = Duration.ofMinutes(1);
 
   /** The answer is no longer kept current if no request has come for this long. */
@@ -48,7 +49,7 @@ final class CachedAnswer {
     this.present = present;
   }
 
-  /** Answers at once. Without an answer for the present CIB, the reply is an empty element. */
+  /** Replies at once: with the cached answer for the present CIB, or else an empty element. */
   void requested(IpcRequest request, Element question, CibUser user) {
     asked = Optional.of(new Asked(question, user, now()));
     Optional<Kept> valid =
@@ -61,7 +62,7 @@ final class CachedAnswer {
     }
   }
 
-  /** To be called after each step of the replica. */
+  /** Call this after each step of the CIB replica. */
   void follow() {
     asked = asked.filter(one -> now().minus(one.at()).compareTo(INTEREST) < 0);
     if (asked.isPresent() && !seen.version().equals(present.get().version())) {

@@ -12,7 +12,7 @@ import java.util.List;
 /** Describes a change of the configuration for the journal, in a bounded size. */
 final class ChangeEvents {
 
-  /** The most objects and settings of one event. */
+  /** The most changed objects and settings that one journal event lists. */
   private static final int MAX_LINES = 200;
 
   private static final int MAX_VALUE_CHARS = 300;

@@ -16,10 +16,10 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Finds the outcome of a client's last change of the configuration, if a new view came before its
- * acknowledgement. A later term begins with the configuration from before the change, from after
- * the change, or with a third configuration. The outcome is final when a quorum has stored the
- * term.
+ * Finds out whether a client's last change of the configuration was applied, if a new view came
+ * before the acknowledgement. It looks at the configuration with which a later term begins: that
+ * may be the one before the change, the one after it, or neither (outcome unknown). It answers only
+ * when a quorum has stored that term.
  *
  * <p>Only the loop of the CIB manager may use this. It holds one change and one query per
  * connection.

@@ -47,10 +47,10 @@ final class ChangeQueue {
   /** How often other changes may overtake a change before its client receives an error. */
   static final int MAX_TRIES = 100;
 
-  /** The size limit of a configuration. A change holds several copies in memory. */
+  /** The size limit of a configuration, which is in memory several times during a change. */
   private static final XmlLimits LARGEST = IpcLimits.MESSAGE;
 
-  /** The form of ctime(3), which monitoring reads. */
+  /** The format of {@code cib-last-written}: that of ctime(3), which monitoring tools read. */
   private static final Supplier<DateTimeFormatter> WRITTEN =
       Suppliers.memoize(() ->
           DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss uuuu", Locale.US)
@@ -63,13 +63,12 @@ final class ChangeQueue {
   private Optional<Proposed> proposed = Optional.empty();
   private boolean advancing;
 
-  /** Passes changes to the replica. */
   interface Proposer {
 
     /** Returns the proposal's number, or empty if it was refused and answered at once. */
     OptionalLong propose(IpcRequest request, CibChange change);
 
-    /** Announces the configuration that the next proposed change would produce. */
+    /** Called before {@link #propose} with the CIB that the change would produce. */
     void expect(IpcRequest request, Cib after);
 
     /** Answers a request with the result of its edit. */
@@ -81,14 +80,11 @@ final class ChangeQueue {
    */
   private record Waiting(IpcRequest request, CibChange change, int tries) {}
 
-  /** A change as it is proposed, and its effect on the configuration. */
+  /** A change with its author and time added, and the result of applying it. */
   private record Signed(CibChange change, EditResult result) {}
 
   private record Proposed(long number, Waiting what) {}
 
-  /**
-   * @param replica supplies the current state of the replica
-   */
   ChangeQueue(Supplier<CibState> replica, LongSupplier nowMillis, Proposer proposer) {
     this.nowMillis = nowMillis;
     this.replica = replica;
@@ -109,7 +105,7 @@ final class ChangeQueue {
     }
   }
 
-  /** Queues an overtaken change again. If true is returned, the client gets no refusal. */
+  /** Requeues a change that was refused because another came first. Returns whether it did. */
   boolean triesAgain(long number, EditResult.Refused why) {
     Optional<Waiting> refused =
         proposed
@@ -142,7 +138,7 @@ final class ChangeQueue {
     }
   }
 
-  /** Whether the schema allows the update-* attributes. The oldest allows only the time. */
+  /** Whether the CIB's schema allows the update-* attributes. Only the oldest does not. */
   private static boolean isSignable(Cib cib) {
     return !cib.root().attribute("validate-with", "").equals("pacemaker-1.0");
   }

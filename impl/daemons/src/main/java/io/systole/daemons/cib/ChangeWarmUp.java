@@ -6,10 +6,10 @@ import io.systole.xml.Element;
 import java.util.function.Consumer;
 
 /**
- * Prepares this process for its first change of the configuration, which compiles the schema and
- * loads the calendar. Agents of databases make such a change in a promotion, and {@code pgsql}
- * sleeps for a second if the change takes over 0.1 s. A cluster without a promotable clone saves
- * the memory. For the event loop alone.
+ * Speeds up this process's first change of the configuration, by compiling the schema and loading
+ * the date formatter in advance. Agents of databases make such a change in a promotion, and {@code
+ * pgsql} sleeps for a second if the change takes over 0.1 s. Without a promotable clone nothing is
+ * loaded, which saves memory. Only the event loop may use this.
  */
 final class ChangeWarmUp {
   private final Consumer<Runnable> background;

@@ -30,7 +30,7 @@ final class CheckpointKeeper implements AutoCloseable {
   private volatile Cib newest;
   private boolean closed;
 
-  /** Whether the last write failed, so that a lasting failure is logged once. Worker only. */
+  /** Whether the last write failed, to log a lasting failure once. Only the worker uses it. */
   private boolean failing;
 
   CheckpointKeeper(RoleContext context, Checkpoints checkpoints, Cib stored) {
@@ -42,13 +42,13 @@ final class CheckpointKeeper implements AutoCloseable {
     plan();
   }
 
-  /** Of the versions that come during one write, only the last is copied. */
+  /** Schedules a copy of the CIB. If several CIBs arrive during a write, the last is copied. */
   void stored(Cib cib) {
     newest = cib;
     plan();
   }
 
-  /** Writes the file a last time: a front end may edit it as soon as the node has stopped. */
+  /** Writes cib.xml a last time: a front end may edit it as soon as the node has stopped. */
   @Override
   public void close() {
     timer.cancel();

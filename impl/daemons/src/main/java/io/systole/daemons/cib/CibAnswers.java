@@ -43,7 +43,10 @@ final class CibAnswers {
     request.reply(answer.build());
   }
 
-  /** Restricted users see no history: the current access lists were not written for old CIBs. */
+  /**
+   * Answers a query for the CIB's history. It is denied to restricted users, because the current
+   * access lists were not written for old CIBs.
+   */
   static void history(IpcRequest request, CibHistory history, Optional<Acl> acl) {
     Long number = Longs.tryParse(request.body().attribute("number", ""));
     if (acl.isPresent()) {

@@ -40,7 +40,7 @@ final class CibClients {
 
   private final Map<Long, Subscriber> subscribers = new LinkedHashMap<>();
 
-  /** Bounded by the replica: see {@link CibState#MAX_PROPOSALS}. */
+  /** Unanswered changes, by proposal number. At most {@link CibState#MAX_PROPOSALS}. */
   private final TreeMap<Long, IpcRequest> changes = new TreeMap<>();
 
   private final TreeMap<Epoch, IpcRequest> rounds = new TreeMap<>();
@@ -101,10 +101,10 @@ final class CibClients {
   }
 
   /**
-   * Sends the new CIB to subscribers. A slow reader gets only the newest, and blocks nobody. But
-   * the answer to its own change never precedes a CIB that has the change. That CIB gets its own
-   * key, so that no newer one replaces it and moves behind the answer. There is at most one such
-   * CIB per answer that the peer awaits.
+   * Sends the new CIB to subscribers. For a slow reader a newer CIB replaces the queued one, so it
+   * blocks nobody. But a client must receive a CIB with its own change before the reply to that
+   * change. So that CIB is queued under a unique key, and no newer CIB replaces it. There is at
+   * most one such CIB per reply that the client awaits.
    */
   void publish(CibState before, Step<CibState, CibEffect> step) {
     CibState after = step.state();

@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.logging.Logger;
 
 /**
- * Obeys a {@code cib.xml} that was replaced or deleted while the node was stopped. That is how
- * front ends restore a backup and destroy a cluster.
+ * Adopts a {@code cib.xml} that was replaced while the node was stopped, and drops the CIB if the
+ * file was deleted. That is how front ends restore a backup and destroy a cluster.
  *
  * @param aside the file that receives the CIB that the node had before
  */
@@ -75,7 +75,10 @@ record CibFileAdopter(Checkpoints checkpoints, CibStore store, Path aside, Logge
     }
   }
 
-  /** Only a newer version keeps the term, so an old file does not overrule other nodes' CIB. */
+  /**
+   * The CIB to store for a replaced file. It keeps the stored CIB's term only if its version is
+   * newer, so that an old file does not overrule the CIB of other nodes.
+   */
   private static Optional<StoredCib> replacement(StoredCib stored, Cib found) {
     Epoch term = isNewer(found, stored) ? stored.term() : StoredCib.BEFORE_ALL;
     Optional<Lineage> lineage =

@@ -53,7 +53,7 @@ import java.util.zip.GZIPOutputStream;
  */
 final class CibHistory implements AutoCloseable {
 
-  /** How many changes of administrators are kept, and how many of other authors. */
+  /** How many entries are kept of administrators' changes, and as many of automatic ones. */
   static final int MAX_COUNT = 50;
 
   private static final String SUFFIX = ".xml.gz";
@@ -193,7 +193,6 @@ final class CibHistory implements AutoCloseable {
     this.journal = context.platform().journal(CibRole.NAME);
   }
 
-  /** Opens the history in {@code folder}. */
   static CibHistory open(RoleContext context, Path folder) {
     CibHistory history = new CibHistory(context, folder);
     history.load();
@@ -208,18 +207,17 @@ final class CibHistory implements AutoCloseable {
     if (event instanceof CibEvent.Delivered delivered
         && delivered.message() instanceof CibMessage.Propose propose) {
       CibChange change = propose.change();
-      // Only a coordinator names its epoch.
+      // A change with an epoch comes from the DC, so its author is the cluster.
       Optional<Author> author =
           change.author().or(() -> change.epoch().map(_ -> Author.Simple.CLUSTER));
       String user = change.userName().orElse("hacluster");
       add(new Source(user, delivered.sender().value(), author), old, cib);
     } else {
-      // The configuration came from another replica, which alone knows its origin.
+      // This configuration was copied from another replica, so its author is unknown here.
       add(new Source("hacluster", "", Optional.empty()), old, cib);
     }
   }
 
-  /** Adds an entry for a new configuration. */
   void add(Source source, Cib before, Cib after) {
     Cib made = after.withoutStatus();
     // A large difference is slow to compute, so it is computed outside the loop.
@@ -249,7 +247,8 @@ final class CibHistory implements AutoCloseable {
 
   /**
    * Drops the entries beyond the limits, and returns their files. When an administrator's entry is
-   * dropped, all older entries go too. So only automatic changes are missing between two entries.
+   * dropped, all older entries go too. So a gap between two kept entries can hide only automatic
+   * changes.
    */
   private List<String> dropOldest() {
     List<String> dropped = new ArrayList<>();
@@ -342,7 +341,7 @@ final class CibHistory implements AutoCloseable {
         new GZIPInputStream(new ByteArrayInputStream(disk.folder(folder).read(file)))) {
       return Optional.of(reader.read(in));
     } catch (IOException | XmlException | CibException | RuntimeException e) {
-      // Parsing a number or time may throw unchecked exceptions. A damaged file is skipped.
+      // Skip a damaged file. A bad number or time in it throws an unchecked exception.
       context.log().log(
           Level.WARNING,
           "an entry of the CIB's history is passed over: " + folder.resolve(file),

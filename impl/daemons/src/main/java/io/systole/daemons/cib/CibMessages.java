@@ -113,7 +113,6 @@ final class CibMessages {
         said.build(), state.copy().lineage().flatMap(Lineage::survivors));
   }
 
-  /** Reads {@code <synchronise>}. */
   static CibEvent.SynchroniseOrdered readOrder(Element order) throws CibException {
     return new CibEvent.SynchroniseOrdered(
         EpochCodec.read(order, "epoch", "coordinator"),
@@ -135,7 +134,6 @@ final class CibMessages {
     return new IpcError(Ascii.toLowerCase(cause.name()).replace('_', '-'), reason, remedy);
   }
 
-  /** The error for a request that the access control lists deny. */
   static IpcError denied(String what) {
     return new IpcError(
         EDIT_FAULT + EditFault.DENIED.word(),

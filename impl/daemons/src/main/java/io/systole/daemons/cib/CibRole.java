@@ -54,7 +54,7 @@ public final class CibRole implements Role {
   /** The group of the replicas. */
   private static final String GROUP = "cib";
 
-  /** The pause before a lost engine is joined again. */
+  /** The pause before the CIB manager rejoins its group after it has left or lost it. */
   private static final Duration REJOIN = Duration.ofMillis(200);
 
   private final FilesOpener opener;
@@ -234,7 +234,10 @@ public final class CibRole implements Role {
     withholdPromise();
   }
 
-  /** Reports an overdue write to the replica, so that no round waits for it, even a later one. */
+  /**
+   * Reports an overdue disk write to the replica, so that the present round does not wait for this
+   * node's promise. Called again for each later round.
+   */
   private void withholdPromise() {
     if (running.filter(now -> now.disk().isOverdue() && now.state().owesPromise()).isPresent()) {
       feed(new CibEvent.StoringOverdue());
@@ -261,7 +264,7 @@ public final class CibRole implements Role {
     CibEvent.SynchroniseOrdered order = CibMessages.readOrder(request.body());
     held.ordered(order.epoch(), request.body());
     Step<CibState, CibEffect> step = step(order, new Cause.Local("request"));
-    // Await this order only after the step, because the step answers any order that it supersedes.
+    // Register the request only now: the step has answered any order that this supersedes.
     if (step.refusal().isPresent()) {
       request.fail(CibMessages.error(step.refusal().get()));
     } else {
@@ -350,7 +353,7 @@ public final class CibRole implements Role {
     publishNotices();
   }
 
-  /** Leaves the group and joins again after a divergence, which makes the DC open a round. */
+  /** Handles a replica that differs from another. Rejoining the group forces a new round. */
   private void diverged(Running now, CibEffect.ReportDivergence divergence) {
     now.context()
         .log()
@@ -442,7 +445,6 @@ public final class CibRole implements Role {
     }
   }
 
-  /** Receives the events of the group. */
   private final class FromEngine implements EngineListener {
 
     private final RoleContext context;

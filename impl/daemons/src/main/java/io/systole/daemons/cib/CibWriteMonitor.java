@@ -8,10 +8,13 @@ import java.util.Optional;
 
 /** Times the writes of the CIB, and tracks the disk's fault. Only the event loop may use this. */
 final class CibWriteMonitor implements AutoCloseable {
-  /** How long a write may take before the cluster goes on without it. */
+  /** How long a write may take before the cluster goes on without this node's replica. */
   static final Duration STORE_LIMIT = Duration.ofSeconds(10);
 
-  /** The limit after a slow write. Disks that are all slow could otherwise never begin a term. */
+  /**
+   * The limit instead if the previous write was slow, too. Without it, a cluster whose disks are
+   * all slow could never begin a term.
+   */
   static final Duration SLOW_STORE_LIMIT = Duration.ofSeconds(30);
 
   /** The pause before a failed write is tried again. */
@@ -58,7 +61,6 @@ final class CibWriteMonitor implements AutoCloseable {
         });
   }
 
-  /** The write has ended with {@code result}. */
   void ended(CibEvent result) {
     close();
     overdue = false;

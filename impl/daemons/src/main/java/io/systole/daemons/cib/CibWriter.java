@@ -20,7 +20,7 @@ final class CibWriter implements AutoCloseable {
   private final SetAsideConfigurations aside;
   private final ChangeWarmUp warmUp;
 
-  /** Whether the last write failed, so that a lasting failure is logged once. Loop only. */
+  /** Whether the last write failed, to log a lasting failure once. Only the loop uses it. */
   private boolean failing;
 
   CibWriter(

@@ -8,11 +8,11 @@ import java.util.Optional;
 
 /**
  * Sends the controller the facts of the replica that are not in the CIB: held changes, the disk's
- * fault, and configurations that are set aside. For the loop of the CIB manager alone.
+ * fault, and configurations that are set aside. Only the CIB manager's loop may use this.
  */
 final class ControllerNotices {
 
-  /** A node attribute carries each list, and its length is limited. */
+  /** The length limit of a list in a notice, since a node attribute has to carry the list. */
   private static final int MAX_LIST_CHARACTERS = 1000;
 
   private static final Element NONE = Element.of("notices");
@@ -26,7 +26,7 @@ final class ControllerNotices {
     this.held = held;
   }
 
-  /** Sends a new subscriber all notices that differ from those of a healthy replica. */
+  /** Sends a new subscriber the present notices. A healthy replica has none to send. */
   void subscribed(Cib cib, CibWriteMonitor disk) {
     if (held.any()) {
       clients.notifyController(held.event(), cib);
@@ -43,7 +43,7 @@ final class ControllerNotices {
     clients.notifyController(CibMessages.diskState(disk.fault()), cib);
   }
 
-  /** Sends the news about held changes and about the configurations that are set aside. */
+  /** Notifies the controller if the held changes or the set-aside configurations changed. */
   void update(Cib cib, List<String> aside) {
     held.news(cib).ifPresent(event -> clients.notifyController(event, cib));
     Element notices =

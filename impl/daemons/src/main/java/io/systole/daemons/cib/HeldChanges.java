@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tracks why this replica refuses changes of the configuration, and holds the changes whose clients
- * wait for a fencing. A client repeats its change when a term has begun. Until then the controller
- * may fence with the devices that the change would configure (docs/adr/0040).
+ * Tracks why this replica refuses changes of the configuration. If no term can begin before a
+ * fencing, it holds each refused change while the client waits to repeat it. Meanwhile the
+ * controller may fence with the devices that the held changes would configure (docs/adr/0040).
  *
  * <p>Only the loop of the CIB manager may use this.
  */
@@ -30,12 +30,12 @@ final class HeldChanges {
   /** The code of a refusal after which the client waits. */
   private static final String AWAITS_FENCING = "awaits-fencing";
 
-  /** The most held changes. All are applied and validated again when one comes or goes. */
+  /** The most held changes. Adding or dropping one applies and validates all of them again. */
   private static final int MAX_HELD = 32;
 
   private final Map<Long, CibChange> byPeer = new LinkedHashMap<>();
 
-  /** The operation or the command of each client that waits. */
+  /** For each waiting client, the name of its agent's operation or of its command. */
   private final Map<Long, String> waiters = new LinkedHashMap<>();
 
   private Optional<Round> ordered = Optional.empty();
@@ -49,12 +49,12 @@ final class HeldChanges {
     ordered = TermCodec.obstacle(order).map(obstacle -> new Round(epoch, obstacle));
   }
 
-  /** Adds the round's obstacle to its opening message, for the other replicas. */
+  /** Adds to a round's first message, for the other replicas, why no term can begin. */
   Element explained(Epoch epoch, Element opening) {
     return TermCodec.withObstacle(opening, of(ordered, epoch));
   }
 
-  /** Remembers the obstacle, if any, of the round that this replica has just joined. */
+  /** Remembers why the round that this replica has just joined begins no term, if so. */
   void opened(Epoch epoch, Element opening) {
     present = TermCodec.obstacle(opening).map(obstacle -> new Round(epoch, obstacle));
   }
@@ -64,8 +64,8 @@ final class HeldChanges {
   }
 
   /**
-   * The answer to a change that needs a term. Its client is noted if it will wait. A DC of an older
-   * version names no obstacle.
+   * The error for a change that is refused for lack of a term. A client that will wait is
+   * remembered. A DC of an older version gives no reason, so the error is then a general one.
    */
   IpcError refuse(CibState state, IpcRequest request) {
     Optional<TermObstacle> obstacle = of(present, state.copy().seen());
@@ -107,7 +107,7 @@ final class HeldChanges {
     return waiters.remove(peer.number()) != null;
   }
 
-  /** Drops the changes and waiters that the last round no longer blocks. True if any were. */
+  /** Drops held changes and waiting clients once their obstacle is gone. True if it did. */
   boolean releaseIfOver(CibState state) {
     int before = byPeer.size() + waiters.size();
     if (before > 0 && state.synchronised() && awaits(state) != TermObstacle.Awaits.FENCING) {
@@ -145,7 +145,7 @@ final class HeldChanges {
     return result.equals(before) ? Optional.empty() : Optional.of(event());
   }
 
-  /** The event with the CIB that the held changes would produce. */
+  /** Builds {@code <changes-held>}, with the CIB that the held changes would produce. */
   Element event() {
     Element event = Element.of("changes-held");
     return result.map(cib -> event.plus(cib.root())).orElse(event);

@@ -18,7 +18,7 @@ import java.util.Optional;
 final class InitialCib {
   private InitialCib() {}
 
-  /** The copies for front ends, unless several nodes share this machine. */
+  /** The copies of the CIB that front ends read; empty if several nodes share this machine. */
   static Optional<Checkpoints> checkpoints(RoleContext context) {
     return context.configuration().isOnlyNode()
         ? Optional.of(new Checkpoints(Checkpoints.FOLDER, folder(context).resolve("copy.digests")))
@@ -71,8 +71,8 @@ final class InitialCib {
   }
 
   /**
-   * Falls back to the newest configuration of the history, since this is no new cluster. The term
-   * is lost, so any CIB of another node wins.
+   * Replaces an unreadable stored CIB by the newest configuration in the history. The history
+   * records no term, so the CIB of any other node wins over it.
    */
   private static StoredCib restored(RoleContext context, CibHistory history) {
     Optional<Cib> last = history.newest();

@@ -29,7 +29,7 @@ final class RestrictedQuestions implements AutoCloseable {
   private final Semaphore placesWithAgents = new Semaphore(MAX_WITH_AGENTS);
   private Optional<Platform.Worker> worker = Optional.empty();
 
-  /** Handles a {@code <query>} that has a question. */
+  /** Answers a {@code <query>} that contains a question, for a user with access lists. */
   void requested(RoleContext context, IpcRequest request, Cib cib, CibUser user) {
     Element question = request.body().child(CibQuestions.QUESTION).orElseThrow();
     boolean asksAgents = question.has(CibQuestions.ASKS_AGENTS);

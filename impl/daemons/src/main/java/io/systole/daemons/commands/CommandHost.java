@@ -62,7 +62,7 @@ public final class CommandHost {
     }
   }
 
-  /** Ends the waits of the caller's commands, so that a cancelled change is not made later. */
+  /** Interrupts the commands of a caller that has gone, so they make no change later. */
   public void closed(Peer peer) {
     callers.forEach((thread, caller) -> {
       if (caller.number() == peer.number()) {
@@ -92,9 +92,9 @@ public final class CommandHost {
   }
 
   /**
-   * Returns the in-memory route to the CIB manager: writing and parsing a large CIB is most of a
-   * command's time. Calls with unusual characters still use the socket, since only writing replaces
-   * the characters that XML cannot carry.
+   * Returns the CIB manager of this process, which a command can call without a socket: writing and
+   * parsing a large CIB is most of a command's time. Arguments outside printable ASCII still use
+   * the socket, since only the XML writer replaces the characters that XML cannot carry.
    */
   private ImmutableMap<Path, IpcServer> neighbours(Element call) {
     boolean plain =
@@ -124,8 +124,8 @@ public final class CommandHost {
   }
 
   /**
-   * Runs a command on a copy of the caller's CIB file. A failed command is declined, so that the
-   * caller runs it again and the error names the caller's file.
+   * Runs a command on a copy of the caller's CIB file. If it fails, the call is declined: the
+   * caller then runs the command itself, so that the error names the original file.
    */
   private Element answerFrom(Element cib, Element call, ImmutableMap<String, String> environment) {
     try {
@@ -168,7 +168,7 @@ public final class CommandHost {
         : ran(status.getAsInt(), out.toByteArray(), err.toByteArray());
   }
 
-  /** Whether a process that the caller starts would run this build and address this node. */
+  /** Whether the command, run as its own process, would use this build and this node. */
   private boolean isOurs(ImmutableMap<String, String> environment) {
     return context
             .configuration()

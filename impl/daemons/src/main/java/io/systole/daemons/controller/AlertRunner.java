@@ -54,7 +54,6 @@ final class AlertRunner implements AutoCloseable {
   private long sequence;
   private boolean closed;
 
-  /** Starts an alert agent. */
   @FunctionalInterface
   interface Starter {
     AgentRun start(String program, ImmutableSortedMap<String, String> variables, Duration timeout);

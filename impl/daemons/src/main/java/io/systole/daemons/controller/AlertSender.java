@@ -61,17 +61,14 @@ final class AlertSender implements AutoCloseable {
     }
   }
 
-  /** The executor reports the end of an operation. */
   void executed(Element result) {
     AlertEvents.operation(result, context.node().value()).ifPresent(this::send);
   }
 
-  /** The executor reports a {@code <hiccup>}. */
   void hiccup(Element hiccup) {
     AlertEvents.tolerated(hiccup, context.node().value()).ifPresent(this::send);
   }
 
-  /** The fencer reports the end of a fencing. */
   void fenced(Element result) {
     if (!AlertEvents.isOwnLoss(result, context.node())) {
       send(AlertEvents.fencing(result));

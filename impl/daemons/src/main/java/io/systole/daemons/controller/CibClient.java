@@ -115,7 +115,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
     link.report(new ControllerEvent.CibChanged(cib, link.nowSeconds()));
   }
 
-  /** Applies a patchset. A result that differs from the manager's CIB counts as a disconnect. */
+  /** Applies a patchset. If the result has a wrong digest, it subscribes anew for a full CIB. */
   private void patched(Cib cib, Element event) {
     String fault;
     try {

@@ -35,7 +35,7 @@ final class ControllerGroups implements AutoCloseable {
 
   private static final String GROUP = "controller";
 
-  /** The engine needs a moment to end the previous membership. */
+  /** The pause before rejoining. The engine needs a moment to end the previous membership. */
   private static final Duration REJOIN = Duration.ofSeconds(1);
 
   private final RoleContext context;
@@ -49,7 +49,7 @@ final class ControllerGroups implements AutoCloseable {
   private Optional<EngineLink> engine = Optional.empty();
   private Optional<EventLoop.Timer> rejoin = Optional.empty();
 
-  /** The epoch that this controller has opened, until it receives a greater one. */
+  /** The epoch that this controller has opened as DC. Empty once a greater epoch is seen. */
   private Optional<Epoch> opened = Optional.empty();
 
   ControllerGroups(
@@ -88,7 +88,7 @@ final class ControllerGroups implements AutoCloseable {
     confirmations.confirm(handler);
   }
 
-  /** Joins the groups; after a pause, if this controller was a member before. */
+  /** Joins the groups. If this controller was a member before, it waits {@code REJOIN} first. */
   void join() {
     if (engine.isEmpty()) {
       open();
@@ -203,7 +203,7 @@ final class ControllerGroups implements AutoCloseable {
 
     @Override
     public void viewChanged(View view) {
-      // The members do not matter: an epoch is sent to all that listen.
+      // This group only broadcasts epochs, so its members do not matter.
     }
 
     @Override
@@ -213,7 +213,7 @@ final class ControllerGroups implements AutoCloseable {
         return;
       }
       if (EpochMessage.isRepeated(message)) {
-        // Ignore a repeated epoch: a late controller learns the epoch from the election.
+        // A repetition is for other roles. A late controller learns the epoch by election.
         return;
       }
       try {

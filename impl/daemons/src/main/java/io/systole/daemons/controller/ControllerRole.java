@@ -8,9 +8,7 @@ import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
 import java.util.Optional;
 
-/**
- * {@code systoled controller}: takes part in coordinating the cluster, and runs the DC's orders.
- */
+/** {@code systoled controller}: the role that elects a DC, and acts as DC or on its orders. */
 public final class ControllerRole implements Role {
 
   public static final String NAME = "controller";

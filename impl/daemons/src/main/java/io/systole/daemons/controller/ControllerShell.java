@@ -40,12 +40,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Runs the controller's machine: events from the engine, from the node's daemons and from timers go
- * in, effects go out to them. For the role's event loop alone.
+ * Runs the controller's machine. It passes in events from the engine, the node's daemons and
+ * timers, and carries out the effects. Only the role's event loop may use this.
  */
 final class ControllerShell implements AutoCloseable {
 
-  /** The machine's name in traces. */
+  /** The controller's name in traces. */
   private static final String SPEC = "Controller";
 
   private final RoleContext context;
@@ -201,7 +201,7 @@ final class ControllerShell implements AutoCloseable {
     journal.close();
   }
 
-  /** Takes a step for an event, and for those that its effects bring about. */
+  /** Passes an event to the machine, and then each event that arises from the effects. */
   void handle(ControllerEvent event, Cause cause) {
     happenings.add(new Happening(event, cause));
     if (stepping) {

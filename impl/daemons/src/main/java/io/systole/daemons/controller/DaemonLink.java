@@ -48,7 +48,6 @@ final class DaemonLink implements AutoCloseable {
     this.course = course;
   }
 
-  /** The daemon's name. */
   String role() {
     return service.name().toLowerCase(Locale.ROOT);
   }
@@ -102,7 +101,6 @@ final class DaemonLink implements AutoCloseable {
     report(new ControllerEvent.Connected(service));
   }
 
-  /** The time of day in seconds since 1970. */
   long nowSeconds() {
     return context.platform().nowMillis() / 1000;
   }
@@ -146,8 +144,8 @@ final class DaemonLink implements AutoCloseable {
   }
 
   /**
-   * Reports the daemon's epoch after a refusal. The daemon may know an epoch that all controllers
-   * have lost, and would refuse all orders until a greater epoch is opened.
+   * Fetches the epoch of a daemon that has refused an order as stale. It may know an epoch that all
+   * controllers have lost, and would refuse all orders until a greater epoch is opened.
    */
   private void learnEpoch(Element refused, Element question) {
     ask(

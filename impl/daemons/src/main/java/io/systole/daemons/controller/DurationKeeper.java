@@ -36,9 +36,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Measures the operations and fencings that this node runs, and stores their durations in the
- * status, with the fence devices that it has used. It writes only after a pause in that work, and
- * only if a value has changed or a resource was deleted.
+ * Measures the operations and fencings that this node runs. It stores their durations in the
+ * status, and also which fence devices the node has used. It writes only when no call has ended for
+ * a moment, and only if a value has changed or a resource was deleted.
  */
 final class DurationKeeper implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(3);
@@ -46,19 +46,19 @@ final class DurationKeeper implements AutoCloseable {
   /** The most calls without a result that are tracked. Beyond that, the oldest is dropped. */
   private static final int MAX_OPEN = 4096;
 
-  /** A duration is rewritten only if it changes by more than this and by over a tenth. */
+  /** A stored duration is updated only if it changes by more than this and by over 10 %. */
   private static final long LEAST_CHANGE_MILLIS = 50;
 
   private final RoleContext context;
   private final CibClient manager;
 
-  /** The running calls, by transition key or by the target of a fencing. */
+  /** The running operations by transition key, and the running fencings by target node. */
   private final Map<Object, Begun> open = new LinkedHashMap<>();
 
   private final Map<CallKind, Long> measured = new HashMap<>();
   private final Map<String, Use> devices = new HashMap<>();
 
-  /** Deleted resources that the stored section still names. A new resource may reuse the id. */
+  /** Deleted resources whose durations are still stored. A new resource may reuse the id. */
   private final Set<String> deleted = new HashSet<>();
 
   private Optional<Fenced> fenced = Optional.empty();
@@ -85,7 +85,7 @@ final class DurationKeeper implements AutoCloseable {
       case ControllerEffect.Execute order ->
           begin(order.key(), CallKind.of(order.operation()), Duration.ZERO);
       case ControllerEffect.Fence fence when !fence.action().equals("on") -> {
-        // A plan may take over an early fencing. The earlier start time then counts.
+        // If this fencing began before the plan asked for it, keep the earlier start time.
         if (!open.containsKey(fence.target())) {
           begin(fence.target(), CallKind.FENCING, fence.delay());
         }

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Records views, operations and fencings. The event loop only passes immutable values on; the
- * events are computed on the journal's thread.
+ * Records views, operations and fencings in the node's journal of events. The event loop only hands
+ * over immutable values; the journal's thread builds the events from them.
  */
 final class EventRecorder implements AutoCloseable {
 
@@ -36,7 +36,7 @@ final class EventRecorder implements AutoCloseable {
   /** The number of nodes that copy all results, so that each result is in two journals. */
   private static final int COPYING_NODES = 2;
 
-  /** Older results, which a returning node receives, are skipped: other nodes recorded them. */
+  /** Older fencings are not recorded. A returning node receives them, but others have them. */
   private static final int MAX_FENCING_AGE_SECONDS = 60;
 
   private final RoleContext context;
@@ -49,7 +49,7 @@ final class EventRecorder implements AutoCloseable {
   private long epoch;
   private boolean copiesAll;
 
-  // For the journal's thread alone.
+  // Only the journal's thread uses these two fields.
   private final Interruptions interruptions = new Interruptions();
   private final OperationEvents operations;
 
@@ -60,7 +60,7 @@ final class EventRecorder implements AutoCloseable {
     this.run = new RunRecorder(context, journal, operations);
   }
 
-  /** Called before the controller takes its step, so that causes precede their effects. */
+  /** Call this before the controller's step, so that an event is recorded before its effects. */
   void received(ControllerEvent event) {
     switch (event) {
       case ControllerEvent.CibChanged changed -> {
@@ -112,20 +112,17 @@ final class EventRecorder implements AutoCloseable {
     }
   }
 
-  /** The executor reports the end of an operation. */
   void executed(Element result) {
     Cib known = cib;
     String round = rounds.asMap().remove(result.attribute("transition-key", ""));
     journal.recordAll(() -> operations.executed(known, result, Strings.nullToEmpty(round)));
   }
 
-  /** The executor reports a {@code <hiccup>}. */
   void hiccup(Element hiccup) {
     Cib known = cib;
     journal.recordAll(() -> operations.tolerated(known, hiccup));
   }
 
-  /** The fencer reports the end of a fencing. */
   void fenced(Element result) {
     Cib known = cib;
     long now = context.platform().nowMillis() / 1000;
@@ -140,7 +137,7 @@ final class EventRecorder implements AutoCloseable {
     run.close();
   }
 
-  /** Remembers a notification's round, such as {@code pre-start}, which its result lacks. */
+  /** Remembers the notification round, such as {@code pre-start}, since the result lacks it. */
   private void noteRound(ControllerEffect.Execute execute) {
     execute
         .operation()

@@ -20,10 +20,10 @@ import java.util.Set;
 /** The controller's connection to the executor. */
 final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
 
-  /** The most unconfirmed clean-ups that are kept. Failures of further clean-ups can come back. */
+  /** The size limit of {@code unconfirmed}. Beyond it, a cleaned-up failure may come back. */
   private static final int MAX_UNCONFIRMED = 10_000;
 
-  /** Clean-ups that no executor has confirmed. They are sent first on the next connection. */
+  /** {@code <forget-failure>} requests without a reply. They are resent on reconnection. */
   private final Set<Element> unconfirmed = new LinkedHashSet<>();
 
   private final NodeName self;
@@ -158,7 +158,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
     link.warn("the executor refused an order: " + reason.error());
     switch (reason.error().code()) {
       case "stale-epoch" -> {
-        // The next DC learns from the history that the operation has not begun.
+        // Report nothing: the next DC sees in the history that the operation has not begun.
       }
       case "stale-transition" -> link.report(new ControllerEvent.OrderOutdated(key));
       default -> link.report(new ControllerEvent.ExecuteRefused(key, reason.error().toString()));

@@ -81,7 +81,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
               ? Optional.of(EpochCodec.read(body, "epoch", "coordinator"))
               : Optional.empty();
       NodeName target = EpochCodec.node(body, "target");
-      // Check the DC too: this fencer also takes over the request of a DC that fences itself.
+      // Compare the epoch's DC too: a DC that fences itself may send its request via our fencer.
       boolean own =
           isOfCluster(body)
               && body.attribute("client-node", "").equals(self.value())
@@ -111,7 +111,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
     }
   }
 
-  /** Fetches the target's recent fencings, which decide whether it may run resources again. */
+  /** Fetches a node's recent fencings, which decide whether it may run resources again. */
   private void askForEarlier(NodeName target) {
     link.ask(
         Element.of("fence-history"),

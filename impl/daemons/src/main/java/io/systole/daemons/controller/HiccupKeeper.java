@@ -25,7 +25,7 @@ import java.util.Optional;
 /** Stores the {@link Hiccup}s that this node's executor reports in the status. */
 final class HiccupKeeper implements AutoCloseable {
 
-  /** The least time between two writes. A hanging disk troubles many operations at once. */
+  /** The least time between two CIB writes. A hanging disk causes many hiccups at once. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   /** The most hiccups in the status. The oldest are removed first. */
@@ -47,7 +47,6 @@ final class HiccupKeeper implements AutoCloseable {
     cib = changed;
   }
 
-  /** Takes the executor's {@code <hiccup>}. */
   void reported(Element event) {
     event.child("executed").map(result -> read(event, result)).ifPresent(this::add);
     if (pause.isEmpty() && !writing) {
@@ -92,7 +91,7 @@ final class HiccupKeeper implements AutoCloseable {
     }
   }
 
-  /** Ends a write, and queues refused hiccups again. Writes are refused while a node joins. */
+  /** Handles the end of a CIB write. Hiccups that were refused, as in a join, are requeued. */
   private void written(List<Hiccup> refused) {
     List<Hiccup> later = List.copyOf(unstored.values());
     unstored.clear();
@@ -102,7 +101,10 @@ final class HiccupKeeper implements AutoCloseable {
     pause = Optional.of(context.loop().after(PAUSE, "hiccups", this::store));
   }
 
-  /** Whether the stored entry has the news already: a "refused" write may have been applied. */
+  /**
+   * Whether a stored hiccup already includes the new one. A write may have been applied although it
+   * was reported as refused.
+   */
   private static boolean has(Hiccup stored, Hiccup news) {
     return news.failures().isPresent() && last(stored).equals(last(news));
   }

@@ -16,17 +16,17 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * On the DC: writes the constraint for each hold of a failed primary that a plan has stored as a
- * duty. Duties are in the status, which is lost with the last node; a constraint survives.
+ * On the DC: holds a failed primary on its node by a constraint, once a plan has stored that hold
+ * as a duty. Duties are in the status, which is lost when all nodes stop; a constraint survives.
  *
  * <p>Spec: Holds!Writes.
  */
 final class HoldKeeper implements AutoCloseable {
 
-  /** The wait for an answer, and for the CIB that has the constraint. */
+  /** The write is repeated if the CIB does not have the constraint after this time. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
-  /** The wait after a refusal. A CIB change ends the wait, as it may show quorum or a fencing. */
+  /** The pause after a refused write. A new CIB ends it early: it may show quorum or a fencing. */
   private static final Duration AFTER_REFUSAL = Duration.ofSeconds(30);
 
   private final RoleContext context;

@@ -27,8 +27,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the services that a failure interrupts. It asks the model of health only for the loss of a
- * node and for clones, bundles and guests. For the journal's thread alone.
+ * Finds the services that a failure interrupts. It computes a {@code ClusterHealth} only for lost
+ * nodes and for clones, bundles and guests. Only the journal's thread may use this.
  */
 final class Interruptions {
 
@@ -47,12 +47,12 @@ final class Interruptions {
           .build(CacheLoader.from(cib -> Services.present(cib.root())));
 
   /**
-   * The position of a primitive in the configuration. A plain primitive is needed by its own
-   * service, and by no other service.
+   * The service that a primitive belongs to. The primitive is {@code plain} if that service always
+   * needs it, and no other service does.
    */
   private record Place(String service, boolean plain, boolean fencing) {}
 
-  /** The effect of losing nodes. */
+  /** Whether a node was expected to leave, and which services its loss interrupts. */
   record Loss(boolean expected, ImmutableList<Interruption> interrupted) {}
 
   /** The top-level resource; the resource itself if it is not configured. */
@@ -127,7 +127,7 @@ final class Interruptions {
    */
   record OperationOutcome(String resource, String node, String operation, boolean failed) {}
 
-  /** A cluster without some of its instances, and without the guest nodes inside of them. */
+  /** The health of a cluster that has lost some instances, and the guest nodes in them. */
   private static final class Effect {
     final ClusterHealth health;
     private final ClusterState cluster;
@@ -137,7 +137,7 @@ final class Interruptions {
       health = new ClusterHealth(cluster, lost);
     }
 
-    /** The interruptions that the lost instances cause. An unpromoted replica causes none. */
+    /** The interruptions if these instances are lost. Unpromoted instances cause none. */
     ImmutableList<Interruption> of(List<Resource> lost) {
       return withoutService(
           lost.stream()

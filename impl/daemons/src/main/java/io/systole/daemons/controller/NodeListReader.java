@@ -50,7 +50,7 @@ final class NodeListReader implements AutoCloseable {
     return last;
   }
 
-  /** Reports the list for a new view. Only an unknown node causes a read of corosync.conf. */
+  /** Reports the node list after a new view. An unlisted node has corosync.conf read again. */
   void viewChanged(View view) {
     if (reloads) {
       if (!last.nodes().keySet().containsAll(view.nodes())) {

@@ -24,15 +24,16 @@ import java.util.function.BiConsumer;
 
 /**
  * Turns the results of operations into journal events. The journal of a node that is off cannot be
- * read. So this node also copies from the CIB each failure, and the end of each interruption that
- * it has recorded. Some nodes copy all results. Only the journal's thread may use this.
+ * read, so this node also copies other nodes' results from the CIB: each failure, and each result
+ * that ends an interruption which it has recorded. Some nodes copy all results. Only the journal's
+ * thread may use this.
  */
 final class OperationEvents {
 
-  /** The most entries in each of the sets below. */
+  /** The size limit of each of {@code failing}, {@code missing} and {@code calls}. */
   private static final int MAX_REMEMBERED = 10_000;
 
-  /** Older results, such as a returning node receives, are not copied. */
+  /** Older results are not copied from the CIB. A returning node receives such results. */
   private static final int MAX_AGE_SECONDS = 60;
 
   private static final int ID_DIGITS = 12;
@@ -40,7 +41,7 @@ final class OperationEvents {
   private final String self;
   private final Interruptions interruptions;
 
-  /** Resource and node of each last operation that failed. The next good monitor is recorded. */
+  /** Pairs of resource and node whose last operation failed. Their next success is recorded. */
   private final Set<List<String>> failing = new HashSet<>();
 
   private final Set<Missing> missing = remembered();
@@ -77,7 +78,7 @@ final class OperationEvents {
       return ended.status() != 0 || (code() != ended.expected() && !found);
     }
 
-    /** The call's id. The key is not enough, since all results of a recurring monitor share it. */
+    /** An id for this result. All results of a recurring monitor share one transition key. */
     String call() {
       String facts =
           String.join(
@@ -109,7 +110,7 @@ final class OperationEvents {
         .toList();
   }
 
-  /** The event for a {@code <hiccup>} of the executor, unless its run was merely slow. */
+  /** The event for a tolerated failure; none if the {@code <hiccup>} is only a slow run. */
   List<ClusterEvent.FailureTolerated> tolerated(Cib known, Element hiccup) {
     Element executed = hiccup.child("executed").orElse(hiccup);
     return AlertEvents.tolerated(hiccup, self).stream()
@@ -132,7 +133,7 @@ final class OperationEvents {
   }
 
   /**
-   * The results that are new in a CIB, and that this node's journal must record.
+   * The events for the new results in {@code after} that this node copies into its journal.
    *
    * @param all whether this node copies every result that is not routine
    */
@@ -154,7 +155,7 @@ final class OperationEvents {
     return copies;
   }
 
-  /** Remembers the interruptions, so that their end is recorded too, and returns them. */
+  /** Returns the interruptions, and remembers them so that their end is recorded, too. */
   ImmutableList<Interruption> follow(ImmutableList<Interruption> all) {
     all.forEach(one -> missing.add(new Missing(one.resource(), one.promoted())));
     return all;
@@ -173,7 +174,7 @@ final class OperationEvents {
     return report.ended.intervalMillis() > 0 && report.code() == report.ended.rc();
   }
 
-  /** Whether to copy a result. Own results are new only if the controller missed them. */
+  /** Whether to copy a result from the CIB. One that is already recorded is never copied. */
   private boolean isWanted(Report report, boolean all) {
     return !calls.contains(report.call())
         && (report.failed()
@@ -236,7 +237,7 @@ final class OperationEvents {
         report.failed() ? lastOutput(report.xml) : "");
   }
 
-  /** Returns only standard error: the executor hides secrets there, not in standard output. */
+  /** The agent's standard error. Standard output is left out: it may still contain secrets. */
   private static String lastOutput(Element result) {
     return result
         .child("errors")

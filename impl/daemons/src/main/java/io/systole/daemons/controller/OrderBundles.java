@@ -11,18 +11,18 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Bundles the orders of one turn of the event loop into few messages. Each message makes Corosync's
- * token circle, which costs all nodes more than the order itself.
+ * Bundles the orders of one turn of the event loop into few messages. Each message sends Corosync's
+ * token around the ring, which costs all nodes more than the order itself.
  *
- * <p>Earlier releases know no bundles. So each controller marks its other messages, and orders are
- * bundled only if all members have sent that mark in the present view. Only the event loop may use
- * this.
+ * <p>Earlier releases cannot read bundles. So each controller adds {@code takes-bundles} to its
+ * other messages, and orders are bundled only if all members have sent that mark in the present
+ * view. Only the event loop may use this.
  */
 final class OrderBundles {
 
   private static final int MAX_ORDERS = 64;
 
-  /** The size at which a bundle is sent. The notifications of a large clone make long orders. */
+  /** A bundle is sent at this size. Orders that notify a large clone are long. */
   private static final int MAX_CHARACTERS = 256 << 10;
 
   private static final String BUNDLE = "orders";

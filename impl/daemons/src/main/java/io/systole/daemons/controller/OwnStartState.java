@@ -12,14 +12,14 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Writes the {@link StartState} of this node, as an administrator would. The change is sent before
- * the node's history, without which the join does not end. So the DC never plans without the start
- * state, unless the cluster refuses changes then; the change is then sent again with each later
- * proposal.
+ * Writes the {@link StartState} of this node to the CIB, as an administrator would. The change is
+ * sent before the node's history, and the join waits for that history. So the DC never plans
+ * without the start state, unless the cluster refuses the change. A refused change is sent again
+ * before each later proposal.
  *
- * <p>The state is written only if the executor knows no resource, so the node has just started.
- * Thus a daemon's restart or an update in place moves nothing. Nor does a start in maintenance
- * mode, as in a takeover.
+ * <p>The start state is written only if the executor knows no resource, which means that the node
+ * has just started. So a daemon's restart or an update in place moves no resource. In maintenance
+ * mode, as in a takeover, the start state is ignored.
  */
 final class OwnStartState {
   private final RoleContext context;
@@ -39,7 +39,7 @@ final class OwnStartState {
             .flatMap(state -> StartState.standby(context.node().value(), state, context.log()));
   }
 
-  /** Call this before the machine handles the event. */
+  /** Call this for each event, before the controller's machine handles it. */
   void received(ControllerEvent event) {
     if (event instanceof ControllerEvent.HistoryTold told && !historyKnown) {
       historyKnown = true;
@@ -52,7 +52,7 @@ final class OwnStartState {
     }
   }
 
-  /** Call this before each proposal, when the local CIB is known to be the cluster's CIB. */
+  /** Writes the start state if due. Call it before each proposal: only then is the CIB current. */
   void beforeProposal(Cib cib) {
     if (wanted.isEmpty() || sent || !historyKnown) {
       return;

@@ -21,12 +21,12 @@ import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 
 /**
- * Records the start of this node, and whether its last run had stopped cleanly. No other node can
- * record the loss of the last node. Only the event loop may use this.
+ * Records the start of this node, and whether it had stopped cleanly before. If it was the last
+ * node to go down, no other node could record its loss. Only the event loop may use this.
  */
 final class RunRecorder implements AutoCloseable {
 
-  /** How often the run mark is renewed, and so the precision of a power loss's time. */
+  /** How often the {@code RunMark} is renewed. A power loss is dated to this precision. */
   private static final Duration RENEWAL = Duration.ofSeconds(30);
 
   private final RoleContext context;
@@ -36,12 +36,12 @@ final class RunRecorder implements AutoCloseable {
   private final Optional<EventLoop.Timer> renewal;
   private Cib cib = Cib.empty();
 
-  /** The last run, if it ended uncleanly. Cleared when the start event is complete. */
+  /** This node's previous run, if it ended uncleanly. Cleared once the CIB has histories. */
   private Optional<ClusterEvent.LastRun> lost = Optional.empty();
 
   private boolean namedServices;
 
-  /** The term of the CIB that this node had stored. {@code withTerm} waits for it. */
+  /** The term of this node's stored CIB. {@code withTerm} is called once it is known. */
   private OptionalLong term = OptionalLong.empty();
 
   private LongConsumer withTerm = _ -> {};
@@ -61,7 +61,7 @@ final class RunRecorder implements AutoCloseable {
     }
   }
 
-  /** Records the start event again with each fact that the CIB adds, under the same id. */
+  /** After an unclean end, records the start event again as the CIB adds facts (same id). */
   void cibChanged(Cib changed) {
     cib = changed;
     if (lost.isEmpty()) {
@@ -85,7 +85,7 @@ final class RunRecorder implements AutoCloseable {
     }
   }
 
-  /** Removes the run mark: from now on, a loss interrupts only resources that stop anyway. */
+  /** Removes the run mark: the node is leaving, so a power loss now interrupts nothing more. */
   void stopping() {
     journal.mark().ifPresent(RunMark::remove);
   }
@@ -100,7 +100,7 @@ final class RunRecorder implements AutoCloseable {
     mark.set(
         boot,
         left -> {
-          // A controller that starts again within one boot finds its resources as they were.
+          // A mark of this boot means that only the controller restarted, and no resource.
           if (left.filter(one -> one.boot().equals(boot)).isEmpty()) {
             context.loop().post("last run", () -> found(left));
           }
@@ -121,7 +121,10 @@ final class RunRecorder implements AutoCloseable {
     cibChanged(cib);
   }
 
-  /** The nodes that kept running. The status is not on disk, so older results prove that. */
+  /**
+   * The nodes that kept running while this node was down. They have results from before its start,
+   * which proves that, since the status is never stored on disk.
+   */
   private ImmutableList<String> survivors(Cib found) {
     return NodeState.in(found.status()).stream()
         .filter(state -> state.element().descendants().anyMatch(this::isEarlierResult))

@@ -20,10 +20,10 @@ import java.util.function.Supplier;
  */
 final class SharedFailureAges {
 
-  /** The id of a message whose ages replace those of each member. */
+  /** The id of the DC's message. Its ages replace all ages that a receiver has. */
   private static final String PLANNED = "planned-failures";
 
-  /** The id of a message whose ages a member takes only for failures that it lacks. */
+  /** The id of the message after a join. A receiver adds only the failures that it lacks. */
   private static final String KNOWN = "known-failures";
 
   private final NodeName self;
@@ -46,7 +46,7 @@ final class SharedFailureAges {
     return began.isEmpty() ? Optional.empty() : Optional.of(written(FailureAges.ELEMENT));
   }
 
-  /** Takes the {@code <failure-ages>} of this node's scheduler. */
+  /** Adopts the {@code <failure-ages>} of a new plan, and shares them if the failures differ. */
   void planned(Element ages) {
     Map<Element, Duration> before = began;
     began = read(ages);

@@ -9,7 +9,7 @@ import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** The shell of {@link Signs}. For the event loop alone. */
+/** The shell of {@link Signs}, which finds silent controllers. Use it only on the event loop. */
 final class SignsOfLife {
 
   static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -23,8 +23,8 @@ final class SignsOfLife {
   private Signs.State state = Signs.State.INITIAL;
 
   /**
-   * @param pingTimeout the time after which a supervisor replaces a silent controller; peers wait
-   *     longer
+   * @param pingTimeout the time after which a supervisor replaces a silent controller. Peers wait
+   *     longer than this before they report that controller as silent
    */
   SignsOfLife(
       NodeName self, Duration pingTimeout, Consumer<Element> multicast, Consumer<NodeName> silent) {

@@ -12,7 +12,7 @@ import java.time.Duration;
  * <p>Time is counted in timer ticks, so that a paused controller does not blame the daemon.
  */
 final class SilenceWatch implements AutoCloseable {
-  /** The ticks to wait for an answer. Two ticks take one {@code ping-timeout}. */
+  /** The ticks to wait for the answer to a ping. A tick is half of {@code ping-timeout}. */
   private static final int PATIENCE = 3;
 
   private final DaemonLink link;
@@ -27,7 +27,7 @@ final class SilenceWatch implements AutoCloseable {
     this.timer = context.loop().every(period, "silence of " + link.role(), this::look);
   }
 
-  /** Restarts the count. A new connection needs this, as an earlier ping gets no answer. */
+  /** Restarts the count of ticks. Call it on reconnection: an earlier ping gets no answer. */
   void reset() {
     looks = 0;
   }

@@ -29,10 +29,10 @@ final class VoteFile implements AutoCloseable {
   private final RoleContext context;
   private final Path folder;
 
-  /** Most clusters never store votes, and need no thread for it. */
+  /** Created at the first write, since most clusters never store votes. */
   private Optional<Platform.Worker> thread = Optional.empty();
 
-  /** Whether the last write failed, so that a lasting failure is logged once. Loop only. */
+  /** Whether the last write failed, to log a lasting failure once. Only the loop uses it. */
   private boolean failing;
 
   VoteFile(RoleContext context) {

@@ -10,8 +10,8 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Sends this node's executor the list of {@link WatchedResources}: an executor reads no CIB. A
- * cluster that does not use watches sends nothing, so an executor of an older build is left alone.
+ * Sends this node's executor the list of {@link WatchedResources}, since an executor reads no CIB.
+ * Nothing is sent while no resource is watched, so an older executor gets no unknown request.
  */
 final class WatchList {
   private final DaemonLink executor;

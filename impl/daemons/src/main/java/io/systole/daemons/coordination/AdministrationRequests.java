@@ -19,8 +19,8 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 /**
- * The administrator's requests on the store's local socket: status, consent, snapshot and restore.
- * For the event loop.
+ * Answers the administrator's requests on the store's local socket: status, consent, snapshot and
+ * restore. Only the event loop may use this.
  */
 final class AdministrationRequests implements AutoCloseable {
   private final RoleContext context;
@@ -108,7 +108,7 @@ final class AdministrationRequests implements AutoCloseable {
     };
   }
 
-  /** This replica's copy, or the committed store if the replica has never been in a term. */
+  /** This replica's copy of the store; the committed store if it never was in a store's term. */
   private Store ownCopy() {
     CompletableFuture<Applied> own = server.readOwnCopy();
     return own.state() == Future.State.SUCCESS ? own.resultNow().store() : server.committed();

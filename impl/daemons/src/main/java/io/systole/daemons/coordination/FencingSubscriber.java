@@ -8,7 +8,7 @@ import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.time.Duration;
 
-/** Passes confirmed fencings from this node's fencer to the store. For the event loop. */
+/** Passes confirmed fencings from the local fencer to the store. Use it on the event loop. */
 final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandler {
   private final RoleContext context;
   private final StoreServer server;
@@ -29,7 +29,7 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
     fencer.request(Element.of("subscribe"), this);
   }
 
-  /** Asks the fencer for the fencings' ages, since the event's dates are of another clock. */
+  /** After a fencing, asks the fencer for ages: the event's times come from another clock. */
   @Override
   public void event(Element fenced) {
     if (fenced.attribute("status", "").equals("ok")) {
@@ -41,7 +41,7 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
     fencer.request(Element.of("valid-fencings"), new Answer(context.platform().elapsed()));
   }
 
-  /** Passes on the fencings of one answer. */
+  /** Passes the fencings in a reply to {@code <valid-fencings>} on to the store. */
   private final class Answer implements RoleLink.ReplyHandler {
     private final Duration asked;
 
@@ -51,7 +51,7 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
 
     @Override
     public void replied(Element answer) {
-      // Add the request's round trip to each age, since the answer may be that old.
+      // The reply may be as old as the request, so add the time since the request to each age.
       Duration delay = context.platform().elapsed().minus(asked);
       for (Element age : answer.children("fencing-age")) {
         if (!age.attribute("action", "").equals("on")) {

@@ -23,7 +23,6 @@ final class HeapRelease {
     return due;
   }
 
-  /** Starts to check the store's size periodically. */
   static void start(RoleContext context, StoreServer server) {
     HeapRelease release = new HeapRelease();
     Runnable look =

@@ -28,7 +28,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The store's local socket: {@code schemas/ipc/coordination.rnc}. For the event loop. */
+/**
+ * Answers applications on the store's local socket ({@code schemas/ipc/coordination.rnc}). Only the
+ * event loop may use this.
+ */
 record LocalRequests(StoreCalls calls) {
   void requested(IpcRequest request) {
     try {

@@ -98,7 +98,8 @@ final class ReplicaDisk {
 
   void close() {
     closed = true;
-    // Interrupt from another thread: it closes the journal, which waits for a hanging write.
+    // The interrupt closes the journal's file, which blocks while a write hangs. So another thread
+    // sends it.
     context.platform().aside("end of the journal", thread::interrupt);
   }
 
@@ -128,7 +129,10 @@ final class ReplicaDisk {
     context.loop().post("disk", () -> listener.failed(why));
   }
 
-  /** Opens the journal. A damaged file is kept, and its readable part counts as maybe outdated. */
+  /**
+   * Opens the journal. A damaged file is set aside, and the store that can still be read from it is
+   * marked as possibly outdated.
+   */
   private StoreJournal.Opened open() throws IOException {
     Path file = folder.resolve("journal");
     try {
@@ -177,7 +181,7 @@ final class ReplicaDisk {
     journal.append(records);
     if (last.isPresent()) {
       StoreEffect.Save save = last.get();
-      // Write the mark before the confirmation, so that it covers each acknowledged write.
+      // Update the JournalMark first, so that it is never behind an acknowledged write.
       mark.write(save.copy().position());
       report(() -> listener.saved(save));
     }

@@ -34,14 +34,15 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * Carries the messages of a replica: over a direct connection, or through the engine while there is
- * none. The engine also carries each replica's address and fingerprint. For the event loop.
+ * Carries the messages of a replica of the store: over a direct connection, or through the engine
+ * while there is none. The engine also carries each replica's address and key fingerprint. Only the
+ * event loop may use this.
  */
 final class ReplicaNetwork {
-  /** Replicas of the release ca69ddf use the group "store", so they never share a term. */
+  /** Release ca69ddf uses the group "store", so its replicas never join a store's term of ours. */
   static final String GROUP = "replicas";
 
-  /** A peer whose messages come through the engine for this long causes a warning. */
+  /** A warning is shown if a peer has had no direct connection for this long. */
   private static final Duration DETOUR_LIMIT = Duration.ofSeconds(10);
 
   /** The protocol version. Replicas of another version might apply a command differently. */
@@ -56,7 +57,7 @@ final class ReplicaNetwork {
   private final BiConsumer<NodeName, ReplicaMessage> receiver;
   private final Map<NodeName, LinkAddress> addresses = new TreeMap<>();
 
-  /** When each peer's messages began to come through the engine. */
+  /** For each peer without a direct connection, since when it has used the engine instead. */
   private final Map<NodeName, Long> detourSinceNanos = new TreeMap<>();
 
   private final Map<NodeName, String> faults = new TreeMap<>();
@@ -103,7 +104,10 @@ final class ReplicaNetwork {
     }
   }
 
-  /** Sends directly if possible. Else messages share a multicast, lest they flood the engine. */
+  /**
+   * Sends over the direct connection, or else through the engine. There, several messages share one
+   * multicast, so that they do not flood the engine.
+   */
   void send(NodeName to, ReplicaMessage message) {
     if (open.isPresent() && open.get().links().send(to, message)) {
       return;
@@ -122,7 +126,10 @@ final class ReplicaNetwork {
     }
   }
 
-  /** Takes a message of the engine. A replica whose messages can't be read counts as silent. */
+  /**
+   * Handles a message that came through the engine. An unreadable message causes a warning and is
+   * dropped, so its sender counts as silent.
+   */
   void delivered(NodeName sender, Element message) {
     if (sender.equals(context.node())) {
       return;

@@ -31,7 +31,10 @@ import java.util.concurrent.ThreadLocalRandom;
 final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk.Listener {
   static final Duration RETRY = Duration.ofSeconds(10);
 
-  /** The longest write. A new term waits for each member's disk, as does a two-node commit. */
+  /**
+   * The time limit of a journal write. A hanging disk would block each new term of the store, and
+   * each commit of two nodes.
+   */
   private static final Duration WRITE_LIMIT = Duration.ofSeconds(2);
 
   /** The write of a whole store gets one more second per this many bytes. */
@@ -47,10 +50,10 @@ final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk
   private Optional<ReplicaDisk> disk = Optional.empty();
   private Optional<ReplicaDisk.Write> watched = Optional.empty();
 
-  /** How long the present write has run. Counts ticks, so a process pause is not included. */
+  /** How long the present write has run. It is summed from ticks, to omit process pauses. */
   private Duration writingFor = Duration.ZERO;
 
-  /** The write that shows whether the disk is quick again. */
+  /** After a hanging write: the trial write that shows whether the disk is fast again. */
   private Optional<StoreEffect.Save> trial = Optional.empty();
 
   private ImmutableList<Path> displaced = ImmutableList.of();
@@ -201,7 +204,7 @@ final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk
     trial = Optional.empty();
     if (!stopped) {
       network.leave();
-      // The copy in memory may be ahead of the journal, which is read again.
+      // Drop the copy in memory: it may have unsaved writes. join() rereads the journal.
       server.reset(StoreCopy.EMPTY);
       server.left(reason);
       var _ = context.loop().after(RETRY, "join", this::join);
@@ -210,7 +213,7 @@ final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk
 
   private void write(StoreEffect effect) {
     if (disk.isPresent() && !disk.get().offer(effect)) {
-      // One write was dropped, so no later write may be stored or confirmed.
+      // The queue is full, so this write is lost. No later write may be stored or confirmed.
       disk.get().close();
       disk = Optional.empty();
       network.leave();
@@ -243,7 +246,7 @@ final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk
     tryLater(pause);
   }
 
-  /** Schedules a trial write. When that is done, all earlier writes are in the journal too. */
+  /** Schedules a trial write. Writes are ordered, so its end shows that all earlier ones ended. */
   private void tryLater(Duration pause) {
     Optional<ReplicaDisk> present = disk;
     var _ =

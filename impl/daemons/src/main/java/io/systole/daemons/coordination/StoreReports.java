@@ -54,7 +54,10 @@ final class StoreReports {
     return status.build();
   }
 
-  /** Not for the event loop: the time grows with the number of applications and leases. */
+  /**
+   * Reports who uses the store. Don't call it on the event loop: it takes longer the more
+   * applications and leases there are.
+   */
   static Element usage(Store store) {
     Element.Builder usage = Element.builder("usage");
     Quotas room = store.room();

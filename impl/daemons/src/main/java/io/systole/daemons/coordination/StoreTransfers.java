@@ -30,7 +30,6 @@ final class StoreTransfers {
   private final Map<Peer, Pending<Iterator<ByteString>>> snapshots = new HashMap<>();
   private final Map<Peer, Pending<ImageReader>> restores = new HashMap<>();
 
-  /** A request that can't be carried out. */
   static final class Refused extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -48,9 +47,6 @@ final class StoreTransfers {
 
   private record Pending<T>(T state, Duration since) {}
 
-  /**
-   * @param maxBytes the size limit of the store, which a restore must respect
-   */
   StoreTransfers(long maxBytes) {
     this.maxBytes = maxBytes;
   }
@@ -75,7 +71,7 @@ final class StoreTransfers {
         "piece", "data", LocalRequests.text(piece), "last", Boolean.toString(!rest.hasNext()));
   }
 
-  /** Takes the next part of an image. The first part begins a restore. */
+  /** Accepts the next part of a snapshot to restore. The first part begins the restore. */
   void receive(Peer peer, ByteString data, Duration now) {
     dropAbandoned(now);
     if (!restores.isEmpty() && !restores.containsKey(peer)) {
@@ -106,7 +102,7 @@ final class StoreTransfers {
     restores.put(peer, new Pending<>(reader, now));
   }
 
-  /** The store whose parts a client has sent. */
+  /** Ends a restore's upload, and returns the store built from the client's parts. */
   Store received(Peer peer) {
     return take(restores, peer)
         .store()

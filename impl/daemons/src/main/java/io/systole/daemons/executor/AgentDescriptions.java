@@ -17,15 +17,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.logging.Logger;
 
 /**
- * The meta-data of OCF agents, which list the parameters that a reload can change. For the event
- * loop alone.
+ * Caches the meta-data of OCF agents, which list the parameters that a reload can change. Only the
+ * event loop may use this.
  */
 final class AgentDescriptions {
 
   /** How long meta-data are cached. An agent may be replaced at any time. */
   private static final Duration FRESH = Duration.ofMinutes(10);
 
-  /** A start reads the meta-data again, as in Pacemaker, unless they are younger than this. */
+  /** As in Pacemaker, a resource's start rereads the meta-data, if they are older than this. */
   private static final Duration FRESH_FOR_A_START = Duration.ofSeconds(2);
 
   private final Agents agents;

@@ -35,7 +35,7 @@ final class AgentTraces {
 
   private static final int MAX_SESSIONS = 4;
 
-  /** The most calls kept per session. If the command reads too slowly, the oldest are dropped. */
+  /** The most traced calls that wait for one command to fetch them. The oldest are dropped. */
   private static final int MAX_KEPT = 16;
 
   private static final int MAX_PER_REPLY = 2;
@@ -102,7 +102,10 @@ final class AgentTraces {
         && sessions.values().stream().anyMatch(session -> session.covers(order));
   }
 
-  /** Passes a call's trace to its sessions, and returns the result without it. For any thread. */
+  /**
+   * Passes a call's trace to the commands that asked for it, and returns the result without the
+   * trace. Any thread may call this.
+   */
   AgentResult taken(AgentResult result, OperationOrder order, AgentCall given) {
     if (!given.limits().care().contains(Command.Care.TRACE)) {
       return result;

@@ -30,12 +30,11 @@ import java.util.stream.Stream;
 /** Converts the executor's requests, replies and events to and from XML. */
 final class ExecutorMessages {
 
-  /** The number of characters of each agent output that are sent with a result. */
+  /** How many trailing characters of an agent's stdout and of its stderr a result carries. */
   private static final int TOLD_OUTPUT = 4096;
 
   private ExecutorMessages() {}
 
-  /** Reads the epoch of a request. */
   static Epoch epoch(Element request) throws XmlException {
     try {
       return EpochCodec.read(request, "epoch", "coordinator");
@@ -44,7 +43,6 @@ final class ExecutorMessages {
     }
   }
 
-  /** The {@code <rsc_op>} of an {@code <execute>}. */
   static Element operation(Element request) throws XmlException {
     return request
         .child("rsc_op")
@@ -143,7 +141,7 @@ final class ExecutorMessages {
   }
 
   /**
-   * Builds the event for a run that changes no history.
+   * Builds a {@code <hiccup>}: a tolerated failure or a slow run, which changes no history.
    *
    * @param failures the tolerated failures in a row; 0 if the run was merely slow
    */
@@ -216,7 +214,6 @@ final class ExecutorMessages {
         "the coordinator was replaced; it has to join again");
   }
 
-  /** The error that explains why an order is refused. */
   static IpcError refused(ExecutorRefusal refusal, Element request, ExecutorState state) {
     return switch (refusal) {
       case STALE_EPOCH -> staleEpoch(request, state.epoch());

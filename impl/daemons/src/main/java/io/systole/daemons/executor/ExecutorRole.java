@@ -47,7 +47,10 @@ public final class ExecutorRole implements Role {
 
   public static final String NAME = "executor";
 
-  /** The longest wait for reprobes. A hanging probe must not keep the node out of the cluster. */
+  /**
+   * How long a request for the history waits for the executor's own probes. A hanging probe must
+   * not keep the node out of the cluster.
+   */
   private static final Duration MAX_HISTORY_WAIT = Duration.ofSeconds(10);
 
   private final Supplier<RemoteConnection> connections;
@@ -56,17 +59,19 @@ public final class ExecutorRole implements Role {
   private final TimeoutPauses pauses = new TimeoutPauses();
   private final List<IpcRequest> finishing = new ArrayList<>();
 
-  /** Requests for the history that wait for the reprobes, so that the DC sees nothing outdated. */
+  /**
+   * Requests for the history. They wait while the executor probes its resources again, so that the
+   * DC receives no outdated result.
+   */
   private final List<IpcRequest> awaitingHistory = new ArrayList<>();
 
-  /** Whether orders are refused, so that the state reported to the supervisor stays true. */
+  /** Whether orders are refused, so that no resource starts after the supervisor's last query. */
   private boolean closed;
 
   private boolean controllerSeen;
   private boolean historyOverdue;
   private Optional<Parts> parts = Optional.empty();
 
-  /** The parts that exist once the role has started. */
   private record Parts(
       NodeName node, EventLoop loop, ExecutorShell local, RemoteNodes remote, EpochGroup epochs) {}
 
@@ -266,7 +271,10 @@ public final class ExecutorRole implements Role {
     }
   }
 
-  /** Passes a request to its node's executor. Replies {@code done} if this node hosts none. */
+  /**
+   * Passes a request to the executor of the node that it names. If that is a remote node that this
+   * node does not host, it replies {@code done}.
+   */
   private void pass(IpcRequest request, Element done) {
     request
         .body()
@@ -317,7 +325,7 @@ public final class ExecutorRole implements Role {
     shells().forEach(shell -> shell.epochSeen(epoch));
   }
 
-  /** Answers the {@code finish} requests once no work runs that a stop would interrupt. */
+  /** Answers the {@code finish} requests once only recurring operations are left. */
   private void answerFinishing() {
     if (!finishing.isEmpty() && shells().noneMatch(shell -> shell.state().isBusy())) {
       finishing.forEach(request -> request.reply(Element.of("finished")));

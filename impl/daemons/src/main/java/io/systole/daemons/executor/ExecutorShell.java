@@ -62,23 +62,26 @@ final class ExecutorShell implements NodeExecutor {
   private final ResultLog results;
   private final KeyedTimers<Long> timers;
 
-  /** The ids of the probes that wait for a call of an earlier process to end. */
+  /** The ids of probes that only wait for a call that an earlier executor process has begun. */
   private final Set<Long> awaited = new HashSet<>();
 
-  /** Agents call the node's commands, so reprobes wait for a sign that its other daemons run. */
+  /**
+   * Probes that wait until the controller has connected. Agents call commands that need the node's
+   * other daemons, and the controller shows that those run.
+   */
   private final List<Runnable> heldReprobes = new ArrayList<>();
 
   private boolean controllerSeen;
   private boolean closed;
 
-  /** The parts that differ from node to node. */
+  /** The dependencies that differ between the local node and each remote node. */
   record Parts(
       NodeName node,
       ExecutorStore store,
       Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner,
       RunningAgents.Site site) {
 
-    /** The parts for a remote node, whose steps are not written to a trace. */
+    /** Creates the parts for a remote node. Its machine writes no trace. */
     static Parts untraced(
         RoleContext context,
         NodeName node,
@@ -240,7 +243,7 @@ final class ExecutorShell implements NodeExecutor {
     }
   }
 
-  /** Passes an event to the machine and answers the request. Returns whether it succeeded. */
+  /** Passes an event to the machine and answers the request. Returns false for a refusal. */
   private boolean answer(ExecutorRequest request, ExecutorEvent event, Element answer) {
     Step<ExecutorState, ExecutorEffect> step = decide(event, new Cause.Local("request"));
     Optional<ExecutorRefusal> refusal = step.refusal().map(ExecutorRefusal.class::cast);
@@ -299,7 +302,7 @@ final class ExecutorShell implements NodeExecutor {
     listener.callEnded();
   }
 
-  /** Whether a call came near its timeout. A longer call was waiting for the cluster. */
+  /** Whether a call came near its timeout. One that exceeded it had its timeout paused. */
   private static boolean wasSlow(Call call, AgentResult result) {
     long tookMillis = result.took().toMillis();
     return result.status() == OperationStatus.DONE
@@ -354,7 +357,7 @@ final class ExecutorShell implements NodeExecutor {
             ExecutorEffect.Tell _,
             ExecutorEffect.TellTolerated _,
             ExecutorEffect.TellForgotten _ -> {
-          // act() carries these out, after the journal is written.
+          // These effects are no journal entries. act() carries them out afterwards.
         }
       }
     }
@@ -390,7 +393,7 @@ final class ExecutorShell implements NodeExecutor {
             ExecutorEffect.RememberOrder _,
             ExecutorEffect.RememberReceived _,
             ExecutorEffect.RememberResource _ -> {
-          // remember() has carried these out already.
+          // remember() has already written these effects to the journal.
         }
       }
     }
@@ -432,7 +435,10 @@ final class ExecutorShell implements NodeExecutor {
         () -> step(new ExecutorEvent.TimerFired(callId), new Cause.Fired("call " + callId)));
   }
 
-  /** Rounds a delay so that remote monitors fall due together. Each alone wakes five threads. */
+  /**
+   * Rounds a delay up, so that a remote node's monitors fall due together. A monitor that runs
+   * alone wakes five threads.
+   */
   private long onGrid(long delayMillis) {
     long grid = Math.clamp(delayMillis / GRID_POINTS_PER_INTERVAL, 1, MAX_GRID_MILLIS);
     return LongMath.saturatedAdd(

@@ -32,16 +32,19 @@ import java.util.logging.Logger;
  * stop the executor (ADR 44).
  *
  * <p>If the folder is full, the journal is emptied rather than left outdated. That needs no space,
- * and the journal is rewritten when there is space again. After a restart in between, the cluster
- * probes. An empty file marks the loss for the rest of the boot, since a resource may be active
- * that the executor does not know.
+ * and the journal is rewritten when there is space again. If the executor restarts before that, the
+ * cluster probes the resources. A resource unknown to the executor may then be active, so an empty
+ * marker file records for the rest of the boot that the journal was lost.
  */
 final class ExecutorStore implements AutoCloseable {
 
   static final String JOURNAL = "journal";
   private static final String NEW = "journal.new";
 
-  /** The lock file. Not {@code lock}: other users could once read that file, and may lock it. */
+  /**
+   * The lock file. The former name {@code lock} is not used, because other users could read that
+   * file and so may hold its lock.
+   */
   static final String LOCK = "in-use";
 
   /** The name prefix of the folder for a remote node. */
@@ -93,7 +96,7 @@ final class ExecutorStore implements AutoCloseable {
         "another executor uses " + folder + "; stop it, or give this node folders of its own");
   }
 
-  /** Opens the store of a node, with the history that an earlier version has left. */
+  /** Opens a node's store, and adopts the journals that an earlier version has left. */
   static ExecutorStore ofNode(Disk disk, NodeConfiguration node, String mark, Logger log)
       throws RoleException {
     Path folder = node.run().resolve(ExecutorRole.NAME);
@@ -115,7 +118,10 @@ final class ExecutorStore implements AutoCloseable {
     }
   }
 
-  /** Adopts the journals of an earlier version. If both versions wrote, neither is trusted. */
+  /**
+   * Adopts the journals of an earlier version. If this version has a journal, too, both are
+   * dropped.
+   */
   private void takeOver(ImmutableSortedMap<String, byte[]> journals, boolean first) {
     try {
       // The node's own journal is last: it refers to those of its remote nodes.
@@ -184,12 +190,12 @@ final class ExecutorStore implements AutoCloseable {
     replace(state);
   }
 
-  /** Whether the executor of this journal runs on its remote node. */
+  /** Whether this journal is only a host's copy of the journal on a remote node. */
   boolean isCopy() {
     return copy;
   }
 
-  /** Whether resources may be active that are missing from what was recalled. */
+  /** Whether the journal was lost in this boot, so that unknown resources may be active. */
   boolean hasForgotten() {
     return forgotten;
   }
@@ -237,7 +243,7 @@ final class ExecutorStore implements AutoCloseable {
     }
   }
 
-  /** Forgets all but the claims on these resources, when the node's daemons have ended. */
+  /** Keeps only the claims on the {@code kept} resources. Call it after the daemons have ended. */
   void forgetAllButClaims(ExecutorState recalled, Predicate<String> kept) {
     ExecutorState claims = recalled.onlyClaims(kept);
     forget();
@@ -261,7 +267,7 @@ final class ExecutorStore implements AutoCloseable {
 
   private ExecutorState read(ExecutorState initial) throws IOException, XmlException {
     String text = new String(disk.folder(folder).read(JOURNAL), StandardCharsets.UTF_8);
-    // Ignore an incomplete last line. Nothing had been confirmed on its basis.
+    // Ignore an incomplete last line: the executor acts on an entry only after writing it.
     int end = text.lastIndexOf('\n') + 1;
     ExecutorState state = initial;
     boolean first = true;
@@ -318,7 +324,7 @@ final class ExecutorStore implements AutoCloseable {
           new Object[] {folder, cause});
     }
     try {
-      // Neither step needs free space. The next rewrite makes a new journal.
+      // Renaming and emptying need no free space. The next rewrite makes a new journal.
       if (disk.exists(folder.resolve(JOURNAL))) {
         disk.folder(folder).rename(JOURNAL, incomplete());
       }

@@ -19,10 +19,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One connection to a remote node, and the executor that takes the node's orders. While the remote
- * node is joined, its own executor takes them. Otherwise the executor machine runs on this host: it
- * sends single calls to a remote daemon that has no executor, and records orders as failed if there
- * is no connection. Only the event loop may use this.
+ * One connection to a remote node, and the executor that takes the node's orders. If the remote
+ * daemon has accepted this host's {@code <join>}, its own executor takes them. Otherwise the
+ * executor machine runs on this host. It then sends agent calls one by one to a remote daemon that
+ * has no executor, or records orders as failed if there is no connection. Only the event loop may
+ * use this.
  */
 final class HostedRemoteNode {
   private final RoleContext context;
@@ -61,7 +62,7 @@ final class HostedRemoteNode {
     dial(new RemoteDialer(context, order, starts, Optional.of(join())), lost);
   }
 
-  /** Continues the connection of an earlier process, in the same protocol. */
+  /** Reconnects after a restart of this executor. It joins only if it had joined before. */
   void resume(OperationOrder order, Runnable lost) {
     Optional<Element> join =
         Optional.of(join().with(RelayMessages.RESUME, "true"))
@@ -126,7 +127,7 @@ final class HostedRemoteNode {
       return;
     }
     if (executor instanceof ExecutorShell shell) {
-      // Only a wrong plan sends an order before the connection has started.
+      // Fail earlier orders. Only a wrong plan sends one before the connection has started.
       var _ = shell.take(new ExecutorEvent.ConnectionLost(own().nowMillis()));
       shell.close();
       executor = new RemoteRelay(context, parts, initial(shell.state().lastCallId()), reports);
@@ -140,7 +141,7 @@ final class HostedRemoteNode {
     }
   }
 
-  /** Returns the copy if it keeps the invariants: a remote node may have sent any state. */
+  /** The remote node's state, or an empty state if it breaks an invariant: it is not trusted. */
   private ExecutorState checked(ExecutorState copy, ExecutorEvent lost) {
     if (ExecutorInvariants.ALL.broken(new ExecutorMachine().step(copy, lost).state()).isEmpty()) {
       return copy;
@@ -168,7 +169,7 @@ final class HostedRemoteNode {
     return shell;
   }
 
-  /** Passes the epoch and the wanted watches of this node's executor to a new executor. */
+  /** Passes this host's epoch and wanted watches to a new executor of the remote node. */
   private void catchUp() {
     executor.epochSeen(epoch());
     executor.watchesWanted(own().state().watches().wanted());

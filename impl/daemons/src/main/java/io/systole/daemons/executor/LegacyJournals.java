@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.logging.Logger;
 
 /**
- * The executor's folder in the state folder. Earlier versions kept their journals there, and its
- * lock keeps two nodes from sharing a state folder. The executor starts also if this disk is
- * read-only, full or hangs (ADR 44).
+ * The executor's subfolder of the state folder. Earlier versions kept their journals there. A lock
+ * in it keeps two nodes from sharing a state folder. The executor starts even if this disk is
+ * read-only, full or hanging (ADR 44).
  */
 final class LegacyJournals {
 
@@ -34,8 +34,8 @@ final class LegacyJournals {
   }
 
   /**
-   * Returns the journals of this run of the node, by the name of their subfolder. The node's own
-   * journal has the empty name.
+   * Returns the journals by the name of their subfolder, or none if they are from an earlier boot.
+   * The node's own journal has the empty name.
    */
   ImmutableSortedMap<String, byte[]> read(String mark) {
     try {
@@ -52,7 +52,7 @@ final class LegacyJournals {
   }
 
   /**
-   * Locks the folder, if the disk permits that.
+   * Locks the folder. Returns empty if the disk fails or hangs.
    *
    * @throws RoleException if another executor has the lock, or the folder is damaged
    */
@@ -70,7 +70,7 @@ final class LegacyJournals {
     }
   }
 
-  /** Empties the journal that {@link #read} has found, so that no version trusts it again. */
+  /** Empties the journal that {@link #read} has found, so that no version reads it again. */
   void empty() {
     try {
       if (found) {

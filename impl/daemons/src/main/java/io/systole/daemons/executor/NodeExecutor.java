@@ -6,7 +6,10 @@ import io.systole.protocol.executor.ExecutorState;
 import io.systole.xml.Element;
 import java.util.stream.Stream;
 
-/** The executor of one node: in this process, or behind a connection. For the event loop alone. */
+/**
+ * The executor of one node: in this process, or behind a connection. Only the event loop may use
+ * this.
+ */
 interface NodeExecutor {
 
   void requested(ExecutorRequest request);
@@ -34,7 +37,7 @@ interface NodeExecutor {
     /** Called when a call has ended, after its result was published. */
     void callEnded();
 
-    /** Called with the journal's new entries, before any report that relies on them. */
+    /** Called with new journal entries, before the results that depend on them are published. */
     default void remembered(Iterable<Element> entries, ExecutorState state) {}
   }
 }

@@ -15,8 +15,9 @@ import java.util.stream.Stream;
  * The calls whose agents may be running, as one empty file each in the run folder. An empty file
  * needs no space, so the next executor finds these agents even without a journal.
  *
- * <p>A service's processes inherit the mark of the call that started the service. So marks are
- * unique among all executors of a node, and only processes of open calls are ever killed.
+ * <p>Each agent has its call's mark in its environment, and a service that it starts inherits that
+ * mark. So that no service is killed by mistake, no executor of the node reuses a mark, and only
+ * the processes of open calls are killed.
  */
 final class OpenCalls {
 
@@ -72,8 +73,8 @@ final class OpenCalls {
   /**
    * Kills the agents that earlier executors have left, with all processes that they started.
    *
-   * @param recalled the journal's state, for older versions that keep no folder of calls and mark a
-   *     call by its id alone
+   * @param recalled the journal's state. It names the calls of an older version, which keeps no
+   *     folder of calls and marks a call by its id alone
    */
   void killLeftovers(Agents agents, ExecutorState recalled) throws IOException {
     ImmutableList<String> names =

@@ -10,14 +10,17 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** The watches of one node's resources, with their subjects. For the event loop alone. */
+/**
+ * The watches that notice when a resource of one node ends, and what each of them observes. Only
+ * the event loop may use this.
+ */
 final class OpenWatches {
   private final Supplier<Watcher> watcher;
   private final EventLoop loop;
   private final BiConsumer<String, String> hinted;
   private final Map<String, Open> open = new TreeMap<>();
 
-  /** Passes the resource and the evidence of each hint to {@code hinted}, on the loop. */
+  /** {@code hinted} runs on the loop if a watched resource seems to have ended, and gets why. */
   OpenWatches(Supplier<Watcher> watcher, EventLoop loop, BiConsumer<String, String> hinted) {
     this.watcher = watcher;
     this.loop = loop;
@@ -39,7 +42,7 @@ final class OpenWatches {
     List.copyOf(open.keySet()).forEach(this::close);
   }
 
-  /** The subject of each watch, by resource. It is empty while nothing to watch is known. */
+  /** A description of the watched object, by resource; an empty text while none is found. */
   Map<String, String> subjects() {
     return Maps.transformValues(open, watch -> watch.subject);
   }

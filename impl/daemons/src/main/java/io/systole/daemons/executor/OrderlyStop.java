@@ -18,7 +18,10 @@ public final class OrderlyStop {
 
   private OrderlyStop() {}
 
-  /** Keeps only the claims, so that the cluster probes again. Call after the executor ends. */
+  /**
+   * Reduces the executor's journal to the claims, so that the cluster probes the resources again.
+   * Call it after the executor has ended.
+   */
   public static void forgetResources(NodeConfiguration configuration, Logger log) {
     if (hasFolder(configuration, log)) {
       String runId = BootId.of(AgentEnvironment.memory(configuration), log);
@@ -26,7 +29,7 @@ public final class OrderlyStop {
     }
   }
 
-  /** Keeps only the claims in the journal on the given disk, for the given run of the node. */
+  /** Reduces the journal to the claims, with the disk and the boot id given by the caller. */
   public static void forgetResources(
       Disk disk, NodeConfiguration configuration, String runId, Logger log) {
     try (ExecutorStore store = ExecutorStore.ofNode(disk, configuration, runId, log)) {
@@ -37,7 +40,7 @@ public final class OrderlyStop {
     }
   }
 
-  /** Returns whether an executor of this version or of an earlier one has run. */
+  /** Whether an executor has left its folder: in the run folder, or else in the state folder. */
   private static boolean hasFolder(NodeConfiguration configuration, Logger log) {
     try {
       return Files.exists(configuration.run().resolve(ExecutorRole.NAME))

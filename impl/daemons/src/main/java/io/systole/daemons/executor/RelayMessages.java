@@ -28,7 +28,7 @@ final class RelayMessages {
   static final String SECRET = "secret";
   static final String SET_WATCHES = "set-watches";
 
-  // From the remote node: one message, and its children.
+  // From the remote node: NEWS is the message, and the other names are its children.
   static final String NEWS = Lrmd.NEWS;
   static final String JOINED = "joined";
   static final String JOURNAL = "journal";

@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * On a host: sends the secrets that the orders for a remote node need. A monitor recurs there
- * without a further order, so a value that changes is sent again. For the event loop alone.
+ * On the host of a remote node: sends that node the secrets that its orders need. A monitor recurs
+ * there without a further order, so a secret is sent again when it changes. Only the event loop may
+ * use this.
  */
 final class RelayedSecrets {
   private static final Duration REREAD = Duration.ofSeconds(1);

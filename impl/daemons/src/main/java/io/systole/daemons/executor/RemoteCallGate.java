@@ -15,16 +15,19 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Runs agents on a remote node whose daemon has no executor. That daemon has a queue per resource,
- * which cannot be listed and from which no call can be withdrawn. So only a monitor may enter a
- * queue that is not known to be empty. The monitor's result shows that the queue is empty. Safe for
- * any thread.
+ * which cannot be listed and from which no call can be withdrawn. So if a queue may still hold
+ * calls, only a monitor is sent. Other calls wait for a monitor's result, which shows that the
+ * queue is empty. Any thread may use this.
  */
 final class RemoteCallGate {
 
-  /** How long a monitor may wait behind the calls of earlier connections. */
+  /** How long a monitor may be queued on the remote node behind calls of earlier connections. */
   private static final Duration LONGEST_QUEUE = Duration.ofHours(1);
 
-  /** If the probe was queued for longer, the DC decides again whether it wants the call. */
+  /**
+   * If the probe before a call was queued for longer, the call is cancelled as outdated. The DC
+   * then decides again whether it wants the call.
+   */
   private static final Duration NO_QUEUE = Duration.ofSeconds(1);
 
   private static final AgentResult OUTDATED =

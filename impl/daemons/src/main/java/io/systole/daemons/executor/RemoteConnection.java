@@ -29,7 +29,6 @@ public interface RemoteConnection {
 
   boolean isLost();
 
-  /** The result of {@link #connect}. */
   CompletableFuture<AgentResult> connected();
 
   /** Succeeds if the remote node answers in time. Otherwise the connection ends. */
@@ -46,6 +45,6 @@ public interface RemoteConnection {
    */
   CompletableFuture<Optional<AgentResult>> run(AgentCall call, Duration queued);
 
-  /** The watcher for a node that has not joined. Its watches end with the connection. */
+  /** The watcher to use if the remote daemon has no executor. Watches end with the connection. */
   Watcher watcher();
 }

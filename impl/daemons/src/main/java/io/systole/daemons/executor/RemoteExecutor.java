@@ -30,8 +30,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The executor of a remote node: the machine, journal and open calls of a cluster node's executor,
- * for the host that has connected last (ADR 65). For the event loop alone.
+ * The executor of a remote node. It has the same machine, journal and open calls as the executor of
+ * a cluster node, and serves the host that has connected last (ADR 65). Only the event loop may use
+ * this.
  */
 public final class RemoteExecutor {
 
@@ -46,13 +47,13 @@ public final class RemoteExecutor {
   private final ExecutorShell shell;
   private final List<Element> unsent = new ArrayList<>();
 
-  /** The cluster node whose orders the machine holds; empty if that node has not joined. */
+  /** The cluster node that has sent the present orders; empty if it sent no {@code <join>}. */
   private Optional<String> host = Optional.empty();
 
   private Optional<Consumer<Element>> connection = Optional.empty();
   private Optional<EventLoop.Timer> resumable = Optional.empty();
 
-  /** Kills the agents of an earlier process, and keeps its claims. */
+  /** Kills the agents that an earlier process has left. Of its journal, only claims are kept. */
   public RemoteExecutor(RoleContext context) throws RoleException {
     Platform platform = context.platform();
     this.context = context;
@@ -82,7 +83,7 @@ public final class RemoteExecutor {
             new Reports());
   }
 
-  /** Whether a {@code <join>} is accepted. Only this process's last host can resume. */
+  /** Whether to accept a {@code <join>}. Only the last host of this process may resume. */
   public boolean accepts(Element join) {
     return !join.has(RelayMessages.RESUME) || host.equals(join.attribute(RelayMessages.HOST));
   }
@@ -110,19 +111,18 @@ public final class RemoteExecutor {
     flush();
   }
 
-  /** Serves a host that does not join, and sends one call after another to {@link #run}. */
+  /** Serves a host that sends no {@code <join>}. Its agent calls arrive through {@link #run}. */
   public void serveSingleCalls() {
     dropConnection();
     beginAnew(new ExecutorEvent.Joined(shell.state().epoch(), 0));
   }
 
-  /** The connection has ended. */
   public void disconnected() {
     dropConnection();
     resumable = Optional.of(context.loop().after(RESUME_LIMIT, "resume", this::serveSingleCalls));
   }
 
-  /** Takes a message of the host that has joined. */
+  /** Handles a message from the host that has joined. */
   public void received(Element message) throws XmlException {
     switch (message.name()) {
       case RelayMessages.REQUEST -> shell.requested(RelayMessages.request(message, this::send));
@@ -135,7 +135,8 @@ public final class RemoteExecutor {
 
   /**
    * Runs an agent once, after the other calls of its resource. The call fails if the host has
-   * joined: the host sent it before it knew of the join, and has already reported it as lost.
+   * joined meanwhile: the host sent it before the join was confirmed, and has already reported it
+   * as lost.
    *
    * @param pausing runs on any thread when the agent begins to wait for the cluster
    */
@@ -190,7 +191,7 @@ public final class RemoteExecutor {
         order, call, (given, pausing) -> pauses.watch(given, agents.start(given), pausing));
   }
 
-  /** Queues news. All news of one event go in one message, so a host never sees half a step. */
+  /** Queues an element for the host. One step's elements share a message, so none arrives alone. */
   private void send(Element news) {
     if (connection.isPresent()) {
       if (unsent.isEmpty()) {
@@ -229,11 +230,11 @@ public final class RemoteExecutor {
 
     @Override
     public void callEnded() {
-      // The host learns of the call's end from the journal.
+      // Nothing to send: the journal entries have already shown the host that the call ended.
     }
   }
 
-  /** Lets the host know the subject of each watch. */
+  /** A watcher that also reports to the host which object each watch observes. */
   private final class ReportingWatcher implements Watcher {
     @Override
     public void watch(String resource, AgentName agent, Listener listener) {

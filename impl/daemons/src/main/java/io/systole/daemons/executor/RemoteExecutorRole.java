@@ -39,7 +39,6 @@ public final class RemoteExecutorRole implements Role {
   private record Parts(
       RoleContext context, ServerSocket server, RemoteRequests requests, TimeoutPauses pauses) {}
 
-  /** Opens the listening socket. */
   @FunctionalInterface
   interface Binder {
     ServerSocket bind(int port, int backlog, InetAddress address) throws IOException;
@@ -86,7 +85,7 @@ public final class RemoteExecutorRole implements Role {
     }
   }
 
-  /** Asks the cluster to move all resources away. For any thread. */
+  /** Asks the cluster to move all resources away. Any thread may call this. */
   public void askStop() {
     parts.ifPresentOrElse(p -> p.context().loop().post("stop", p.requests()::leave), ended);
   }

@@ -36,7 +36,10 @@ final class RemoteNodes {
   private final Supplier<RemoteConnection> connections;
   private final Map<String, HostedRemoteNode> held = new TreeMap<>();
 
-  /** Migrated connections. They serve the remote node's tools until the next host connects. */
+  /**
+   * Connections that are migrating to another host. They carry the requests of the remote node's
+   * tools until that host connects.
+   */
   private final Map<String, RemoteConnection> handedOver = new TreeMap<>();
 
   /** The parts of this node's executor that the executors of remote nodes share. */
@@ -101,7 +104,7 @@ final class RemoteNodes {
     return all.build();
   }
 
-  /** Adds the remote node's claims to an event that reports the start of its connection. */
+  /** If the event reports the start of a remote node's connection, adds that node's claims. */
   Element withClaims(Element executed) {
     boolean begun =
         executed.child("lrm_resource").filter(RemoteConnections::isConnection).isPresent()
@@ -123,7 +126,7 @@ final class RemoteNodes {
         : claims;
   }
 
-  /** Runs an operation of a connection. For any thread. */
+  /** Runs an operation of a connection resource. Any thread may call this. */
   AgentRun perform(OperationOrder order) {
     CompletableFuture<AgentResult> result =
         CompletableFuture.completedFuture(order).thenComposeAsync(this::begin, context.loop());
@@ -163,7 +166,8 @@ final class RemoteNodes {
       return done(probe ? OcfExitCode.NOT_RUNNING : OcfExitCode.OK, "");
     }
     if (node != null && probe && node.connection().isLost()) {
-      // Disconnect now: no stop follows, and failed monitors would report beside a new host.
+      // Disconnect now, since no stop follows this probe. Otherwise this host would report failed
+      // monitors while a new host serves the remote node.
       return disconnect(order.resource()).thenCompose(_ -> done(OcfExitCode.NOT_RUNNING, ""));
     }
     return node == null
@@ -171,7 +175,7 @@ final class RemoteNodes {
         : timed(node.connection().poke(Duration.ofMillis(order.timeoutMillis())));
   }
 
-  /** Sets a result's duration, since the wait for a silent node is part of an outage. */
+  /** Sets the result's duration to the time waited: waiting for a silent node adds to an outage. */
   private CompletableFuture<AgentResult> timed(CompletableFuture<AgentResult> answer) {
     Duration before = context.platform().elapsed();
     return answer.thenApply(one ->
@@ -189,7 +193,7 @@ final class RemoteNodes {
     if (node == null) {
       return done(OcfExitCode.ERROR, "there is no connection to hand over");
     }
-    // Only this node can report the operations that it has begun.
+    // Wait for the running operations, since the next host could not report their results.
     return node.idle()
         .thenCompose(_ -> {
           held.remove(name);

@@ -32,13 +32,13 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * On a host: passes requests to the executor of a remote node, and its answers and results back. It
- * keeps a copy of that executor's journal, so that a history never waits for the network. For the
- * event loop alone.
+ * On the host of a remote node: passes requests to that node's executor, and passes its answers and
+ * results back. It keeps a copy of that executor's journal, so that a request for the history never
+ * waits for the network. Only the event loop may use this.
  */
 final class RemoteRelay implements NodeExecutor {
 
-  /** How often a remote node with operations is checked for liveness. */
+  /** How often the host checks that a remote node with operations still answers. */
   private static final Duration POKE_INTERVAL = Duration.ofSeconds(30);
 
   private static final IpcError NO_JOURNAL =
@@ -64,7 +64,10 @@ final class RemoteRelay implements NodeExecutor {
   private Epoch epoch;
   private ExecutorState reported;
 
-  /** The reported state plus the unanswered orders. The host's journal stores this state. */
+  /**
+   * The state that the remote node has reported, as if it had also begun the unanswered orders. The
+   * host's journal stores this state.
+   */
   private ExecutorState presumed;
 
   private long requests;
@@ -93,11 +96,10 @@ final class RemoteRelay implements NodeExecutor {
     }
   }
 
-  /** The parts of one connection. */
   record Parts(
       NodeName node, ExecutorStore store, RemoteConnection connection, LongSupplier dates) {}
 
-  /** Begins with the copy that the host has. */
+  /** @param copy the remote executor's state as far as this host knows it */
   RemoteRelay(RoleContext context, Parts parts, ExecutorState copy, Listener listener) {
     this.node = parts.node();
     this.store = parts.store();
@@ -183,7 +185,7 @@ final class RemoteRelay implements NodeExecutor {
     secrets.close();
   }
 
-  /** Whether the remote node has lost its journal, so that its claims are incomplete. */
+  /** Whether the remote node has lost its journal, and so may hold resources without a claim. */
   boolean hasForgotten() {
     return forgotten;
   }
@@ -197,7 +199,6 @@ final class RemoteRelay implements NodeExecutor {
     return unanswered.values().stream().map(Passed::request).toList();
   }
 
-  /** Takes a message of the remote node. */
   void received(Element news) throws XmlException {
     for (Element one : news.children()) {
       String resource = one.attribute("rsc", "");
@@ -248,7 +249,7 @@ final class RemoteRelay implements NodeExecutor {
     new TreeMap<>(unanswered).forEach(this::send);
   }
 
-  /** Sends a request. A repeated order that was reported as cancelled gets that result again. */
+  /** Sends a request, unless it repeats a cancelled order: that gets the same result again. */
   private void send(long id, Passed passed) {
     Optional<RecordedResult> end =
         passed.order().map(order -> cancelled.get(order.key().toString()));
@@ -277,7 +278,10 @@ final class RemoteRelay implements NodeExecutor {
     request.fail().accept(ExecutorMessages.staleEpoch(request.body(), epoch));
   }
 
-  /** Appends entries to the host's journal, then the presumed state of affected resources. */
+  /**
+   * Appends the remote node's entries to the host's journal. Then it appends the presumed state of
+   * the {@code touched} resources and of those with an unanswered order.
+   */
   private void remember(List<Element> entries, Set<String> touched) {
     Set<String> differing = new TreeSet<>(touched);
     unanswered
@@ -318,7 +322,7 @@ final class RemoteRelay implements NodeExecutor {
     listener.publish(executed);
   }
 
-  /** Checks liveness. A silent node is cut off after the shortest timeout of its operations. */
+  /** Pings the remote node, and disconnects if it is silent past its shortest operation timeout. */
   private void poke() {
     Stream.concat(
             ExecutorCopy.orders(presumed).map(OperationOrder::timeoutMillis),

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** On a remote node: reads the requests of a cluster node. For the event loop alone. */
+/** On a remote node: handles the requests of its host. Only the event loop may use this. */
 final class RemoteRequests {
   // Negative error numbers of the system, as the protocol has them.
   private static final int NO_SUCH_RESOURCE = -19;

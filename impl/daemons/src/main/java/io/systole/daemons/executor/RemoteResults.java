@@ -25,7 +25,7 @@ final class RemoteResults {
         .build();
   }
 
-  /** A cancelled or pending remote operation may have begun, so it counts as failed. */
+  /** Reads a result. A cancelled or pending operation may have begun, so it counts as failed. */
   static AgentResult read(Element told) {
     int code = Lrmd.number(told, "lrmd_exec_op_status", OperationStatus.ERROR.code());
     OperationStatus status =

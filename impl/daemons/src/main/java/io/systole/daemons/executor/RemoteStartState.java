@@ -10,7 +10,7 @@ import io.systole.xml.Element;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The {@link StartState} of a remote node, which reports it when a connection begins. */
+/** Writes the {@link StartState} that a remote node reports when its connection begins. */
 final class RemoteStartState {
 
   private RemoteStartState() {}

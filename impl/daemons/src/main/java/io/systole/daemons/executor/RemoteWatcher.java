@@ -11,7 +11,10 @@ import io.systole.xml.Element;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Carries watches to a remote node that has not joined. This class has the code of both ends. */
+/**
+ * Watches resources on a remote node whose daemon has not accepted a {@code <join>}. This class has
+ * the code of both the host and the remote node.
+ */
 final class RemoteWatcher implements Watcher {
   private static final int MAX_CHARACTERS = 400;
 

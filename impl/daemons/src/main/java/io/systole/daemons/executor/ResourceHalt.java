@@ -89,7 +89,7 @@ public final class ResourceHalt {
             .ifPresent(order -> stops.put(resource.id(), stop(agents, order)));
       }
       stops.forEach((resource, stop) -> report(resource, stop.join()));
-      // The next executor must probe all resources, as after a reboot.
+      // As after a reboot, the next executor probes all. Keep claims that no stop has ended.
       store.forgetAllButClaims(
           known, id -> Optional.ofNullable(stops.get(id)).filter(s -> s.join().isOk()).isEmpty());
     } catch (RoleException e) {

@@ -28,7 +28,6 @@ final class ResultLog {
     log.info(place + resource + ": " + cause + ", so its monitor is due");
   }
 
-  /** Logs a {@code <hiccup>}. */
   void hiccup(Element hiccup) {
     Element executed = hiccup.child("executed").orElse(hiccup);
     log.info(
@@ -53,7 +52,6 @@ final class ResultLog {
     }
   }
 
-  /** Logs an {@code <executed>}. */
   void write(Element executed) {
     int code = Lrmd.number(executed, "rc-code", 0);
     int status = Lrmd.number(executed, "op-status", 0);

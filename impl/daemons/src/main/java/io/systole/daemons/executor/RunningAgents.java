@@ -174,14 +174,17 @@ final class RunningAgents {
         call.agent(), call.resource(), action, call.parameters(), call.limits(), call.mark());
   }
 
-  /** Hides secrets in a result. Most runs print nothing, so no parameter must be examined. */
+  /** Hides secrets in a result. Most runs print nothing, and then the search is skipped. */
   private static AgentResult hidingSecrets(AgentResult result, Call call, AgentCall given) {
     return result.reason().isEmpty() && result.errors().text().isEmpty()
         ? result
         : AgentSecrets.of(call.order().parameters(), given.parameters()).hiddenIn(result);
   }
 
-  /** Makes a timeout a hard error on a remote node without executor: the agent may still run. */
+  /**
+   * Turns a timeout that would be retried into a hard error if the remote daemon has no executor,
+   * since the agent may still run there.
+   */
   private AgentResult unswept(AgentResult result, AgentCall call) {
     return site.machine().isEmpty()
             && call.limits().care().contains(Care.SWEEP)

@@ -46,7 +46,10 @@ final class SingleCalls {
         ImmutableSortedMap.of(OperationOrder.ADMITTED, OperationOrder.BY_HOST));
   }
 
-  /** Starts an order's agent; a single call gets its host's parameters. For any thread. */
+  /**
+   * Starts an order's agent. If the order stands for a single call, the agent gets the parameters
+   * that the host has sent. Any thread may call this.
+   */
   AgentRun start(
       OperationOrder order, AgentCall marked, BiFunction<AgentCall, Runnable, AgentRun> agents) {
     if (!order.key().coordinator().equals(COORDINATOR)) {
@@ -71,7 +74,7 @@ final class SingleCalls {
     return new AgentRun(run.result().whenComplete((end, _) -> one.result().set(end)), run::cancel);
   }
 
-  /** Reports the end of an order, if it is a single call. The reason is used if no agent ran. */
+  /** Answers the single call with this key, if any. {@code reason} is used if no agent ran. */
   void ended(String key, String reason) {
     Awaited one = awaited.remove(key);
     if (one != null) {

@@ -36,7 +36,7 @@ final class TimeoutPauses {
   private record Operation(AgentCall call, AgentTimeoutPauses pauses, Runnable pausing) {}
 
   /**
-   * Lets the commands of a run pause its timeout, and returns the run.
+   * Registers a running agent, so that the commands it calls can pause its timeout.
    *
    * @param pausing runs at the start of each pause
    */

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The sockets of a cluster node's daemons, on a remote node. Requests go through the tunnel. For
- * the event loop alone.
+ * On a remote node: offers tools the same sockets as a cluster node's daemons do, and tunnels their
+ * requests to the host. Only the event loop may use this.
  */
 final class ToolSockets {
   private static final IpcError NOT_CONNECTED =

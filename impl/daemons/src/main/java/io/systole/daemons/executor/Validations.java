@@ -33,7 +33,7 @@ import java.util.logging.Level;
  */
 final class Validations {
 
-  /** The longest time to answer. Under half a client's timeout, as a client may ask twice. */
+  /** The time limit of a request. A client may ask twice, so it is under half its timeout. */
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private static final int MAX_RUNNING = 4;
@@ -46,7 +46,7 @@ final class Validations {
   /** The unanswered requests, the oldest first. */
   private final List<Open> open = new ArrayList<>();
 
-  /** Counts down, so that no validation has the mark of an operation. */
+  /** Counts down from 0, so that validations and operations never share a call id. */
   private long lastCallId;
 
   /**
@@ -100,7 +100,6 @@ final class Validations {
         : unknown(result.reason());
   }
 
-  /** A request that is not answered yet. */
   private final class Open {
     final ValidationCall call;
     Optional<AgentRun> run = Optional.empty();
@@ -116,7 +115,10 @@ final class Validations {
       this.deadline = context.loop().after(LIMIT, "end of validation", this::overdue);
     }
 
-    /** Reads the meta-data first: many agents report an unknown action as a bad parameter. */
+    /**
+     * First checks the meta-data for validate-all: many agents report an action that they do not
+     * know as a bad parameter.
+     */
     void begin() {
       start("meta-data", ImmutableSortedMap.of(), this::described);
     }

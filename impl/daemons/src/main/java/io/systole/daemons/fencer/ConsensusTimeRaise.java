@@ -6,8 +6,8 @@ import java.util.Optional;
 
 /**
  * Raises the consensus time of this node's engine for one attempt to expel a node. Corosync reads
- * that time when a gather (its membership round) begins, so the raise need not last as long as the
- * gather. Only the fencer's event loop may use this.
+ * that time only when it begins to form a new ring, so the raise may end before the ring is formed.
+ * Only the fencer's event loop may use this.
  */
 final class ConsensusTimeRaise {
   /** How long the raise lasts: longer than the wait for the peers plus the engine's attempt. */

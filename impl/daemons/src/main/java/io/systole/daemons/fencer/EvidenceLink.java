@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 final class EvidenceLink {
   private static final String GROUP = "evidence";
 
-  /** The UDP port beside Corosync's ports. The embedded engine's TCP port number is reused. */
+  /** The UDP port for heartbeats with Corosync. The embedded engine uses its TCP port's number. */
   private static final int PORT_BESIDE_COROSYNC = 5404;
 
   private final RoleContext context;

@@ -23,15 +23,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
-/** The shell of {@link EvidenceMachine} while the option is on. For the fencer's event loop. */
+/**
+ * The shell of {@link EvidenceMachine}. It exists while {@code recovery-on-evidence} is on. Only
+ * the fencer's event loop may use this.
+ */
 final class EvidenceShell implements EvidenceLink.Listener {
-  /** The first pause between power queries for a node, and the pause between expulsions. */
+  /** The first pause between queries of a node's power; also the pause after an expulsion. */
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
-  /** The pause between queries doubles while a node stays silent. */
+  /** The longest pause between power queries. The pause doubles while a node stays silent. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(32);
 
-  /** The wait for the peers' grants. Below {@link #FIRST_PAUSE}, so it ends no later attempt. */
+  /**
+   * How long to wait until all peers have raised their consensus time. It is shorter than {@link
+   * #FIRST_PAUSE}, so that an old timer cannot end the next attempt.
+   */
   private static final Duration PATIENCE_LIMIT = Duration.ofMillis(900);
 
   private final RoleContext context;
@@ -42,7 +48,7 @@ final class EvidenceShell implements EvidenceLink.Listener {
   private final EvidenceMachine machine = new EvidenceMachine();
   private final Map<NodeName, Duration> pauses = new TreeMap<>();
 
-  /** The devices that have last reported each node off in this view. */
+  /** For each node, the devices that reported it off at the last query in this view. */
   private final Map<NodeName, List<String>> witnesses = new TreeMap<>();
 
   private volatile Optional<Heartbeats> heartbeats = Optional.empty();
@@ -59,13 +65,16 @@ final class EvidenceShell implements EvidenceLink.Listener {
     link.open();
   }
 
-  /** Returns the handler for the success of a fencing that begins now, and counts in this view. */
+  /**
+   * Call it when a fencing begins, and run the result when the fencing has succeeded. The success
+   * is evidence only in the view in which the fencing began.
+   */
   Runnable fencingBegins(NodeName target) {
     Optional<Heartbeats> ofThisView = heartbeats;
     return () -> ofThisView.ifPresent(beats -> beats.fenced(target));
   }
 
-  /** The {@code <evidence-obstacle>} with the reason why this node gets no evidence, if any. */
+  /** An {@code <evidence-obstacle>} if recovery on evidence does not work on this node. */
   Optional<Element> obstacle() {
     return failure
         .map(reason -> obstacle(reason, "mend that, and restart Systole on this node"))

@@ -97,7 +97,7 @@ final class FenceRequests {
   }
 
   private Element question(FenceRequest request, NodeName peer) {
-    // The cluster's own requests are recognised by the client's name.
+    // Keep the client name of a DC's request unchanged: controllers recognise it by that name.
     String client = request.client() + (request.epoch().isPresent() ? "" : " on " + context.node());
     Element.Builder question =
         Element.builder("fence")

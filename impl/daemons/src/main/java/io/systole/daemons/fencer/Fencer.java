@@ -122,7 +122,7 @@ final class Fencer {
     this.valid = new ValidFencings(context, this::sendToFencers, this::ages);
     ImmutableMap.Builder<String, EngineListener> groups = ImmutableMap.builder();
     if (watchdog.isConfigured()) {
-      // This group comes first, so that its view is there when an order needs it.
+      // Join the watchdog group first, so that its view is known when a fencing order arrives.
       groups.put(FencerWatchdog.GROUP, watchdog);
     }
     groups.put(GROUP, new Members()).put(FencerPeers.GROUP, peers);
@@ -205,7 +205,7 @@ final class Fencer {
     }
   }
 
-  /** The present devices with the present epoch, as the basis for a manual change. */
+  /** The configured devices and the epoch, on which a manual (de)registration is based. */
   private Element known() {
     Element.Builder known = configured.toBuilder();
     state()
@@ -226,7 +226,7 @@ final class Fencer {
     }
   }
 
-  /** Handles a client's request that its node's fencer has passed to this node. */
+  /** Handles a question that {@code FencerPeers} delivers, from this or another node's client. */
   private void asked(Element question, Reply reply) {
     if (question.is("fence")) {
       fence(question, question.attribute("client", ""), reply);
@@ -365,8 +365,9 @@ final class Fencer {
   }
 
   /**
-   * Whether a fencing of this boot is reported for the first time. Each new fencer finds it in the
-   * history. A marker file keeps it from ending a node that an administrator has started again.
+   * Whether this is the first report that this node was fenced in its present boot. A restarted
+   * fencer finds that fencing in the history again. A marker file prevents a second report, which
+   * would end a node that an administrator has started again.
    */
   private boolean isFirstReport(FencingRecord record) {
     Disk disk = context.platform().disk();
@@ -418,7 +419,7 @@ final class Fencer {
     context.log().info(line);
   }
 
-  /** Serves the requests that stay on this node. */
+  /** Serves the fencing requests that are not relayed to another node's fencer. */
   private final class OwnRounds implements FenceRequests.Rounds {
 
     @Override
@@ -437,7 +438,6 @@ final class Fencer {
     }
   }
 
-  /** Receives the views and messages of the fencers' group. */
   private final class Members implements EngineListener {
 
     @Override

@@ -25,7 +25,7 @@ final class FencerEvidence {
   private Optional<EvidenceShell> shell = Optional.empty();
   private List<String> links;
 
-  /** All shells share one worker, so that each frees the port before the next one opens it. */
+  /** Kept across shells. With one worker, a shell frees the UDP port before the next opens it. */
   private record Kept(Platform.Worker worker, EventJournal journal) {}
 
   FencerEvidence(RoleContext context, PowerQueries queries) {
@@ -35,7 +35,7 @@ final class FencerEvidence {
     context.onEngineChange(this::followLinks);
   }
 
-  /** Follows the controller's {@code <devices>}. A shell that has failed is replaced. */
+  /** Opens or closes the shell as {@code <devices>} demands. A failed shell is replaced. */
   void configured(Element devices) {
     if (!Values.isTrue(devices.attribute(EvidenceOption.ATTRIBUTE, ""))) {
       closeShell();
@@ -44,12 +44,12 @@ final class FencerEvidence {
     }
   }
 
-  /** The obstacle to evidence, if any, for the answer {@code <known-devices>}. */
+  /** The {@code <evidence-obstacle>}, if any, for the answer {@code <known-devices>}. */
   List<Element> report() {
     return shell.flatMap(EvidenceShell::obstacle).stream().toList();
   }
 
-  /** Reopens the shell when the addresses change: Corosync can gain and lose links at run time. */
+  /** Reopens the shell if this node's addresses change, as when Corosync gains or loses a link. */
   private void followLinks() {
     List<String> before = links;
     links = links();
@@ -81,7 +81,10 @@ final class FencerEvidence {
     shell = Optional.empty();
   }
 
-  /** Returns the handler for the success of an agent that starts now. */
+  /**
+   * Call it when a fence agent starts, and run the result if the agent succeeds. That records the
+   * success as evidence, if the device cuts the target's power.
+   */
   Runnable agentStarts(FencingEffect.RunAgent run, FencingConfiguration configuration) {
     return shell.isPresent() && PowerSupplies.areCutBy(configuration, run.device(), run.aim())
         ? shell.get().fencingBegins(run.aim().target())

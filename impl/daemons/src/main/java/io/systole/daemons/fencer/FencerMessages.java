@@ -86,7 +86,6 @@ final class FencerMessages {
     return body.has("delay-millis") ? millis(body, "delay-millis") : Duration.ZERO;
   }
 
-  /** The epoch that a request carries, if it carries one. */
   static Optional<Epoch> epoch(Element body) {
     if (!body.has("epoch")) {
       return Optional.empty();
@@ -121,7 +120,6 @@ final class FencerMessages {
         .build();
   }
 
-  /** The error that explains why a request was refused. */
   static IpcError error(Refusal refusal, FencingState state) {
     String code = refusal.name().toLowerCase(Locale.ROOT).replace('_', '-');
     if (refusal == FencingRefusal.STALE_EPOCH) {

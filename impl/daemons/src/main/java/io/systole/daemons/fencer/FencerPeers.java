@@ -66,7 +66,7 @@ final class FencerPeers implements EngineListener {
     step(new QuestionMachine.Asked(number, node), Optional.of(question));
   }
 
-  /** The first other node that can be asked. */
+  /** Another node whose fencer can be asked, if there is one. */
   Optional<NodeName> anyOther() {
     return machine.anyOther(state);
   }
@@ -76,7 +76,7 @@ final class FencerPeers implements EngineListener {
     return cleared.visible(history);
   }
 
-  /** Hides operations on all nodes. */
+  /** Hides these fencings from the fencing history, on all nodes. */
   void clear(ImmutableList<OperationId> operations) {
     cleared = cleared.plus(operations);
     multicast.accept(ClearedHistory.write(operations));
@@ -143,10 +143,7 @@ final class FencerPeers implements EngineListener {
     }
   }
 
-  /**
-   * @param payload the question or the message that the event is about; a change of members has
-   *     none
-   */
+  /** @param payload the question or answer that caused the event; empty for a new view */
   private void step(QuestionMachine.Event event, Optional<Element> payload) {
     Step<QuestionMachine.State, QuestionMachine.Effect> step = machine.step(state, event);
     state = step.state();

@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 
-/** The shell of {@link WatchdogMachine}. For the fencer's event loop alone. */
+/** The shell of {@link WatchdogMachine}. Only the fencer's event loop may use this. */
 final class FencerWatchdog implements EngineListener {
 
   /** The group of the fencers whose node has a watchdog. */
@@ -184,7 +184,10 @@ final class FencerWatchdog implements EngineListener {
     }
   }
 
-  /** Ends a wait. Checks the permit again, since a reload of Corosync may have revoked it. */
+  /**
+   * Ends the wait for a target's watchdog. It fails if watchdog fencing is no longer permitted, as
+   * after a reload of Corosync.
+   */
   private void end(long number, Optional<String> ownFailure) {
     timers.cancel(number);
     limits.cancel(number);
@@ -192,7 +195,7 @@ final class FencerWatchdog implements EngineListener {
     if (order != null) {
       Optional<String> failure =
           ownFailure.or(() -> permits.refusal(order.aim().target()).map(WatchdogRefusal::message));
-      // Report the whole timeout as used, so that the fencing protocol does not retry.
+      // Report that the agent used its whole timeout, so that the fencing machine won't retry.
       FencingEvent.AgentFinished event =
           new FencingEvent.AgentFinished(
               order.call(),

@@ -39,8 +39,8 @@ final class HeartbeatSeal {
   }
 
   /**
-   * Returns the note, unless the heartbeat has another key, was changed, or is not the newest. The
-   * threads of all sockets call this.
+   * Verifies a heartbeat and returns its note. Empty if it has another key, was altered, or is not
+   * newer than the last heartbeat. The threads of all sockets call this.
    */
   synchronized Optional<String> open(byte[] heartbeat) {
     int end = heartbeat.length - MAC_BYTES;

@@ -23,16 +23,17 @@ import java.util.stream.Stream;
 /**
  * The heartbeats of one view. Each node announces a new key and its address through the engine, as
  * {@code <heartbeat-key view="" key="" address="" port=""/>}, with a child {@code <link
- * address=""/>} for each further link. So a heartbeat is as trustworthy as the engine, and counts
- * in no other view. For the fencer's event loop, except {@link #received}.
+ * address=""/>} for each further link. Heartbeats are signed with that key, so they are as
+ * trustworthy as the engine, and invalid in any other view. Only the fencer's event loop may use
+ * this, except {@link #received}.
  */
 final class Heartbeats {
   static final Duration INTERVAL = Duration.ofMillis(100);
 
-  /** The ticks that a peer may miss. Local ticks, so a pause of this node blames no peer. */
+  /** For how many intervals a peer may be silent. Counting local ticks omits our own pauses. */
   private static final int MAX_MISSED = 3;
 
-  /** How many heartbeats repeat a successful fencing. The engine delivers nothing then. */
+  /** How many heartbeats announce a fencing. The engine can't: it stalls while a node is lost. */
   private static final int FENCING_REPEATS = 50;
 
   private static final int FIRST_HEARTBEAT_TICKS = 100;
@@ -40,7 +41,7 @@ final class Heartbeats {
   /** The ticks of silence after which a peer's heartbeats are reported as missing. */
   private static final int REPORTED_TICKS = 20;
 
-  // A heartbeat's note is the name of a fenced node, or one of these prefixes and a request id.
+  // A heartbeat's note names a fenced node, or is one of these prefixes and a request id.
   private static final String ASK = "ask-patience ";
   private static final String GRANT = "grant-patience ";
 
@@ -148,7 +149,7 @@ final class Heartbeats {
     return requests + "@" + context.node();
   }
 
-  /** An upper bound for the age of the node's last heartbeat; without one, for the view's age. */
+  /** At most how long the node has been silent: since its last heartbeat, or the view's start. */
   Duration silenceOf(NodeName node) {
     return INTERVAL.multipliedBy(ticks - lastTicks.getOrDefault(node, 0L) + 1);
   }

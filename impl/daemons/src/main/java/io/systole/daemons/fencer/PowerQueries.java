@@ -17,7 +17,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
 
-/** Queries a node's power state from its devices, one at a time. For the fencer's event loop. */
+/**
+ * Asks a node's fence devices, one at a time, whether the node is off. Only the fencer's event loop
+ * may use this.
+ */
 record PowerQueries(
     DeviceAgents agents,
     Supplier<FencingState> fencing,

@@ -11,7 +11,6 @@ interface Reply {
 
   void fail(IpcError error);
 
-  /** A reply that goes to a client of this node. */
   static Reply to(IpcRequest request) {
     return new Reply() {
       @Override

@@ -69,12 +69,12 @@ final class WatchdogPermits {
     return !isWatchdog(device) || refusal(target).isEmpty();
   }
 
-  /** How long to wait for the target's watchdog. The target must have no refusal. */
+  /** How long to wait for the target's watchdog. Call it only if {@code refusal} is empty. */
   Duration waitFor(NodeName target) {
     return Objects.requireNonNull(targets.waits().get(target));
   }
 
-  /** The length of this node's lease. It grows only when the peers wait long enough for it. */
+  /** The length of this node's watchdog lease. It grows only once peers wait long enough for it. */
   Duration lease() {
     EngineTimes times = context.configuration().engine().quorum().times();
     Duration wait = targets.waits().get(context.node());

@@ -8,7 +8,7 @@ final class ClockJumps {
 
   private static final long JUMP_MILLIS = 5_000;
 
-  /** How long a jump is shown. */
+  /** For how long after a jump of the clock the node reports it as a symptom. */
   private static final long SHOWN_MILLIS = 600_000;
 
   private OptionalLong offsetMillis = OptionalLong.empty();

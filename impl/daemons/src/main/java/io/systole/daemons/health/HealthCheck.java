@@ -21,7 +21,6 @@ final class HealthCheck {
   private boolean running;
   private int looks;
 
-  /** Examines the machine once. */
   @FunctionalInterface
   interface Examination {
     Optional<Symptom> run() throws IOException;
@@ -40,7 +39,7 @@ final class HealthCheck {
       try {
         thread.execute(this::examine);
       } catch (RejectedExecutionException noThread) {
-        // A lack of threads is no symptom of this check. The next look tries again.
+        // A lack of threads is no fault of the examined part. The next call tries again.
         running = false;
       }
     } else if (++looks >= PATIENCE) {
@@ -57,7 +56,7 @@ final class HealthCheck {
     }
   }
 
-  /** Records a result, unless it is late: a late answer does not show a recovery. */
+  /** Records a result, unless the examination counted as hanging: that symptom then stays. */
   private synchronized void ended(Optional<Symptom> found) {
     running = false;
     if (looks < PATIENCE) {

@@ -19,7 +19,10 @@ final class HealthProbes {
   private static final Pattern MEMORY =
       Pattern.compile("MemTotal: *(\\d+).*?MemAvailable: *(\\d+)", Pattern.DOTALL);
 
-  /** Less available memory is yellow, and under a quarter of this is red. Lower on small hosts. */
+  /**
+   * Health is yellow below this much available memory, and red below a quarter of it. The limit is
+   * lower on small hosts.
+   */
   private static final long LOW_MEBIBYTES = 512;
 
   private static final int LOW_PART = 20;
@@ -78,7 +81,7 @@ final class HealthProbes {
     }
     long low = Math.min(LOW_MEBIBYTES, Long.parseLong(found.group(1)) / 1024 / LOW_PART);
     long available = Long.parseLong(found.group(2)) / 1024;
-    // The reason has the limit and not the amount: each new text would make the cluster plan.
+    // Name the limit, not the amount: each change of the reason makes the DC plan again.
     if (available < low / 4) {
       return Symptom.red("less than " + low / 4 + " MiB are available");
     }

@@ -28,7 +28,7 @@ public final class NodeHealth implements AutoCloseable {
   private static final String ATTRIBUTES = "attributes";
   private static final String HEALTHY = "green";
 
-  /** The name of the log folder's check. It is never red, since resources run without a log. */
+  /** The name of the log folder's check. It is at worst yellow: resources run without a log. */
   private static final String LOGS = "logs";
 
   private final RoleContext context;
@@ -92,7 +92,7 @@ public final class NodeHealth implements AutoCloseable {
                 : check.look()));
   }
 
-  /** Sends a symptom at every look, since the cluster removes the attributes of a lost node. */
+  /** Resends a lasting symptom each time, since the cluster deletes a lost node's attributes. */
   private void publish(String name, Optional<Symptom> symptom) {
     record(name, symptom);
     RoleLink attributes = link.orElseThrow();
@@ -144,7 +144,7 @@ public final class NodeHealth implements AutoCloseable {
 
     @Override
     public void replied(Element answer) {
-      // The attribute was recorded as published when it was sent.
+      // Nothing to do: publish() has already noted the attribute as sent.
     }
 
     @Override

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes this node's calls of {@code <validations>} to its executor, and other questions to the
- * next answerer. Each question has its own connection, so that no order of the DC waits behind its
- * calls. Only the event loop may use this.
+ * Answers {@code <validations>} by passing the calls for this node to its executor. Other questions
+ * go to the next answerer. Each question opens its own connection to the executor, so that no order
+ * of the DC waits behind it. Only the event loop may use this.
  */
 public final class AgentAnswers implements Inquiries.Answerer {
 
@@ -56,7 +56,7 @@ public final class AgentAnswers implements Inquiries.Answerer {
     }
   }
 
-  /** Blocks while it connects. The result never completes exceptionally. */
+  /** Sends the calls to the executor. Blocks to connect. The result never fails. */
   private CompletableFuture<Element> ask(List<Element> calls) {
     AsyncClient executor;
     try {

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 
 /**
  * Asks nodes a question in the controllers' group, and collects their answers. The controller's
- * machine sees none of these messages. For the event loop alone.
+ * machine sees none of these messages. Only the event loop may use this.
  *
  * <p>The asking node sends {@code <inquiry>}. Each named node sends {@code <inquiry-accepted>} at
  * once and {@code <inquiry-answer>} later, so nobody waits long for a version that cannot answer.
@@ -40,8 +40,8 @@ public final class Inquiries {
   private static final String ANSWERED = "inquiry-answer";
 
   /**
-   * The attribute that shows that the asking controller has checked the user's right to this
-   * question. A controller of version 0.2.0 passes on any question of a user who may only read.
+   * The asking controller sets this attribute after it has checked the user's right to the
+   * question. Version 0.2.0 lacks that check, and passes on any question of a read-only user.
    */
   private static final String PERMITTED = "permitted";
 
@@ -145,7 +145,6 @@ public final class Inquiries {
     return all;
   }
 
-  /** A request that waits for answers. */
   private final class Open {
 
     final String id;

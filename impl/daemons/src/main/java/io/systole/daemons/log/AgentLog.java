@@ -11,7 +11,7 @@ import java.util.logging.Logger;
 
 /**
  * Writes the standard error of agents to the node's log, which escapes control characters. Callers
- * remove {@link AgentSecrets secrets} first. For one event loop.
+ * remove {@link AgentSecrets secrets} first. Only one event loop may use an instance.
  */
 public final class AgentLog {
 

@@ -25,7 +25,7 @@ import java.util.logging.LogRecord;
  */
 final class LogWriter extends Handler {
 
-  /** How long a caller waits for its line. */
+  /** How long a call that logs waits for its line to be written. */
   static final Duration PATIENCE = Duration.ofMillis(250);
 
   /** The bytes that may wait for the disk. */
@@ -37,7 +37,7 @@ final class LogWriter extends Handler {
   private final AtomicLong lost = new AtomicLong();
   private volatile boolean late;
 
-  /** For the writer's thread alone. */
+  /** The open log. Only the writer's thread uses this field. */
   private Optional<OutputStream> out = Optional.empty();
 
   /** Writes to the stream that {@code opener} returns. A failed opening is retried per line. */
@@ -91,7 +91,7 @@ final class LogWriter extends Handler {
       }
       out.get().write(line);
     } catch (IOException e) {
-      // The health check of the log folder reports the cause.
+      // Only count the line as lost. The health check of the log folder reports why.
       lost.incrementAndGet();
     }
   }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class SystemLoggerFinder extends System.LoggerFinder {
 
-  /** A second finder that ends the JDK's search. It is never used. */
+  /** An unused second finder. It exists so that the JDK stops its search in the first jar. */
   public static final class Second extends SystemLoggerFinder {}
 
   @Override

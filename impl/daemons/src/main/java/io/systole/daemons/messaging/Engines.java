@@ -39,10 +39,7 @@ public final class Engines implements EngineFactory {
     return JGroupsEngine.open(options(configuration));
   }
 
-  /**
-   * Builds the options of the embedded engine, and checks them as far as possible without opening
-   * it.
-   */
+  /** Builds the embedded engine's options, and validates them without opening the engine. */
   static JGroupsOptions options(NodeConfiguration configuration) throws EngineException {
     NodeConfiguration.Engine engine = configuration.engine();
     Path keyFile =

@@ -188,7 +188,7 @@ public final class MessagingClient implements ClusterEngine {
               });
     }
 
-    /** Disconnects if the role was too busy for a message, since the order is then broken. */
+    /** Disconnects if the messaging role dropped a message: later ones must not overtake it. */
     private void notSent(@Nullable Throwable failure) {
       if (failure instanceof IpcException refused
           && refused.kind() == IpcException.Kind.BUSY
@@ -237,7 +237,7 @@ public final class MessagingClient implements ClusterEngine {
 
   private void queue(Runnable something) {
     if (Thread.currentThread().equals(notifier)) {
-      // The notifier queues only the end of all groups, after which no queued event matters.
+      // Make room. This thread queues only endAll(), after which no other event matters.
       news.clear();
     }
     try {

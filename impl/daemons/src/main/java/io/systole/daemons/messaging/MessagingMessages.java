@@ -34,7 +34,6 @@ final class MessagingMessages {
   private static final String NODE = "node";
   private static final int LONGEST_GROUP = 64;
 
-  /** A message that violates this protocol. */
   static final class MalformedException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -47,8 +46,8 @@ final class MessagingMessages {
   private MessagingMessages() {}
 
   /**
-   * One membership of a process in a group. The process numbers its stays, so that late events of
-   * an earlier stay are not mistaken for events of the next stay.
+   * One stay of a process in a group, from its join to its leave. Stays are numbered, so that a
+   * late event of one stay is not mistaken for an event of the next.
    */
   record Stay(String group, long number) {
 

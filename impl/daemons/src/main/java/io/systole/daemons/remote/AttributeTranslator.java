@@ -89,7 +89,10 @@ record AttributeTranslator(String node) implements DaemonEmulator {
         : name;
   }
 
-  /** Matches the attributes of a request. A utilization also matches the name that queries show. */
+  /**
+   * Selects the attributes that a request names. A utilization attribute also matches by the name
+   * that queries show for it.
+   */
   private static Predicate<String> names(Element body) throws IpcException {
     if (body.has(NAME)) {
       return name ->

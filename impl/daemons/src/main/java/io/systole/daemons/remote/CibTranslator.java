@@ -17,7 +17,7 @@ final class CibTranslator implements DaemonEmulator {
   @Override
   public void requested(TunnelSession session, TunnelMessage request, Element body)
       throws IpcException {
-    // The element's name differs from request to request.
+    // Tools vary the name of the command's element, so rename it for the parser.
     Element named =
         Element.builder("cib_command")
             .attributes(body.attributes())

@@ -24,13 +24,13 @@ final class CibVersionMask {
   private static final String VALIDATE_WITH = "validate-with";
   private static final String FEATURE_SET = "crm_feature_set";
 
-  /** The newest schema of Pacemaker 2.1.5. A CIB that both schemas accept has one meaning. */
+  /** The newest schema of Pacemaker 2.1.5. A CIB valid in it and in ours means the same. */
   private static final GrammarName OLDER_SCHEMA = GrammarName.V3_9;
 
   /** The feature set of Pacemaker 2.1.0. */
   private static final String OLDER_FEATURE_SET = "3.10.2";
 
-  /** Whether a CIB with that digest is valid by the older schema as well. */
+  /** Caches whether the CIB with this digest is also valid by {@code OLDER_SCHEMA}. */
   private record Verdict(Digest cib, boolean valid) {}
 
   private final AtomicReference<Optional<Verdict>> last = new AtomicReference<>(Optional.empty());
@@ -51,7 +51,7 @@ final class CibVersionMask {
   }
 
   /**
-   * The data of a write, with no version below the cluster's.
+   * Undoes the mask in data that a tool writes: older versions are raised to the cluster's.
    *
    * @param data a {@code <cib>} or a patchset; anything else is returned as it is
    * @param own the cluster's {@code <cib>}, which needs no children
@@ -63,7 +63,7 @@ final class CibVersionMask {
     }
     Element taken = data;
     for (String name : ImmutableList.of(FEATURE_SET, VALIDATE_WITH)) {
-      // A missing schema is deliberate and stays missing. A missing feature set is filled in.
+      // Fill in a missing feature set, but not a missing schema: a tool omits that on purpose.
       if (data.is("cib") && own.has(name) && (data.has(name) || name.equals(FEATURE_SET))) {
         taken = taken.with(name, greater(name, data.attribute(name, ""), own));
       }
@@ -104,7 +104,7 @@ final class CibVersionMask {
         parent.children().stream().map(one -> one.is(name) ? changed.apply(one) : one).toList());
   }
 
-  /** The written value of an attribute of {@code <cib>}, or the cluster's if that is newer. */
+  /** The newer of two feature sets or schemas: the one a tool wrote, or the cluster's. */
   private static String greater(String name, String written, Element own) {
     String present = own.attribute(name, "");
     boolean older =

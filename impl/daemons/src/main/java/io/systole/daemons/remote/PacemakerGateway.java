@@ -23,7 +23,7 @@ final class PacemakerGateway {
   private static final String SECTION = "section";
   private static final String XPATH = "xpath";
 
-  /** How often a patchset without versions is fitted to a CIB that keeps changing. */
+  /** The most attempts to apply a patchset without versions while the CIB keeps changing. */
   private static final int MOST_FITTINGS = 10;
 
   private final Peer peer;
@@ -87,9 +87,7 @@ final class PacemakerGateway {
     }
   }
 
-  /**
-   * Brings the CIB to the newest schema, unless somebody else changes its configuration meanwhile.
-   */
+  /** Upgrades the CIB to the newest schema. Fails if the configuration changes meanwhile. */
   private void upgrade(PacemakerCommand command, Ending ending) {
     ask(
         command,
@@ -164,7 +162,7 @@ final class PacemakerGateway {
     return found.size() == 1 ? found.getFirst() : Element.of("xpath-query").withChildren(found);
   }
 
-  /** Writes edits. The versions in a whole CIB or a patchset are fitted to the cluster's. */
+  /** Sends edits. A whole CIB or patchset in them is first adapted to the cluster's versions. */
   private void write(
       PacemakerCommand command, ImmutableList<Element> edits, int fittings, Ending ending) {
     List<Element> data = edits.stream().flatMap(edit -> edit.children().stream()).toList();

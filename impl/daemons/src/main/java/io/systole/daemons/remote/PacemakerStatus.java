@@ -32,7 +32,6 @@ enum PacemakerStatus {
     return code;
   }
 
-  /** Maps an error of Systole to Pacemaker's code. */
   static PacemakerStatus of(IpcError error, PacemakerCommand command) {
     String code = error.code();
     if (code.startsWith(EDIT_FAULT)) {

@@ -13,7 +13,7 @@ final class PacemakerSubscription {
   /** Written by the peer's thread, and read by the CIB manager's thread. */
   private volatile boolean on;
 
-  /** Whether the CIB manager was asked for changes already. For the peer's thread only. */
+  /** Whether we have subscribed at the CIB manager. Only the peer's thread uses this field. */
   private boolean known;
 
   boolean isOn() {

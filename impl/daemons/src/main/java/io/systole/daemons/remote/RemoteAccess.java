@@ -25,7 +25,7 @@ import java.util.Optional;
 /**
  * Listens on the ports that the CIB names: at its {@code remote-clear-port} in clear text, for this
  * machine alone, and at its {@code remote-tls-port} by TLS. Nothing listens on a node whose
- * configuration has no {@code <remote>}. For the role's event loop alone.
+ * configuration has no {@code <remote>}. Only the role's event loop may use this.
  */
 public final class RemoteAccess implements AutoCloseable {
 
@@ -74,7 +74,6 @@ public final class RemoteAccess implements AutoCloseable {
     }
   }
 
-  /** Makes a socket that listens at a port. */
   @FunctionalInterface
   private interface Opener {
     ServerSocket open(NodeConfiguration.Remote remote, int port) throws IOException;
@@ -85,7 +84,6 @@ public final class RemoteAccess implements AutoCloseable {
 
     void requested(IpcRequest request);
 
-    /** The peer's connection has ended. */
     void closed(Peer peer);
   }
 
@@ -166,7 +164,7 @@ public final class RemoteAccess implements AutoCloseable {
     }
   }
 
-  /** Warns of an exposed accounts file. The port still opens: each login rereads the file. */
+  /** Warns if others can access the accounts file. The port opens anyway: logins recheck it. */
   private void warnOfAccounts(Path accounts) throws IOException {
     if (Files.exists(accounts)) {
       PrivateFiles.exposure(accounts)

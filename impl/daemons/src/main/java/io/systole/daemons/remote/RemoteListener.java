@@ -32,7 +32,6 @@ final class RemoteListener implements AutoCloseable {
     this.shared = shared;
   }
 
-  /** Starts to serve the connections to {@code server}. */
   static RemoteListener start(ServerSocket server, RemoteSession.Shared shared) {
     RemoteListener listener = new RemoteListener(server, shared);
     Thread.ofVirtual().name("remote-accept").start(listener::acceptAll);

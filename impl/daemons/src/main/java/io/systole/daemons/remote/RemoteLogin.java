@@ -51,7 +51,7 @@ final class RemoteLogin {
     this.rules = rules;
     this.limit = limit;
     this.log = log;
-    // The queue is bounded: the logins are limited, and each waits for one check.
+    // This needs no queue limit: logins are limited, and each queues one check at a time.
     this.checks = Threads.timers("remote-password", MAX_CHECKS);
   }
 

@@ -49,7 +49,7 @@ final class RemoteSession implements Peer {
   private final String client = UUID.randomUUID().toString();
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
 
-  /** The messages to send. Bounded by the commands in flight, plus one notification. */
+  /** The messages to send: at most one reply per command in flight, and one notification. */
   private final LinkedBlockingQueue<Outgoing> outgoing = new LinkedBlockingQueue<>();
 
   /**
@@ -62,12 +62,11 @@ final class RemoteSession implements Peer {
   private final PacemakerSubscription subscription = new PacemakerSubscription();
   private long count;
 
-  /** A message to the peer. */
   private sealed interface Outgoing {
 
     record Reply(Element reply) implements Outgoing {}
 
-    /** Stands for the value that {@link #news} has when it is sent. */
+    /** A placeholder: the writer sends whichever notification is then in {@link #news}. */
     record News() implements Outgoing {}
 
     record End() implements Outgoing {}
@@ -213,12 +212,12 @@ final class RemoteSession implements Peer {
 
   @Override
   public void event(Element body) {
-    // Pacemaker's tools receive only changes of the CIB.
+    // Drop it: Pacemaker's tools receive no events other than changes of the CIB.
   }
 
   @Override
   public void latest(String key, Element body) {
-    // Pacemaker's tools receive only changes of the CIB.
+    // Drop it: Pacemaker's tools receive no events other than changes of the CIB.
   }
 
   @Override

@@ -78,8 +78,8 @@ public final class Tunnel {
   }
 
   /**
-   * Handles the remote node's request to shut down, which no access list forbids. Nothing moves
-   * away from a node in maintenance, so that node's executor need not wait.
+   * Handles the remote node's request to shut down, which needs no access right. A node in
+   * maintenance gets a refusal, so that it does not wait: no resource would be moved away.
    */
   private void shutDown(TunnelSession session, TunnelMessage request, Element body)
       throws IpcException {

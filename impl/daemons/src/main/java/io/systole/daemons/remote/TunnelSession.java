@@ -84,7 +84,7 @@ final class TunnelSession implements Peer {
     return ask(role, body, this::askAsCluster);
   }
 
-  /** As {@link #ask}, for a request that may stay queued: see {@link IpcClient#queue}. */
+  /** As {@link #ask}, but may return before the reply: see {@link IpcClient#queue}. */
   void queue(String role, Element body, Element query) throws IpcException {
     Element _ =
         ask(

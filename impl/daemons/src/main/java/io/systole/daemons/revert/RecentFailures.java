@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Forgets the failures that a reverted change may have caused, so that they keep no service
+ * Cleans up the failures that a reverted change may have caused, since they could keep a service
  * stopped.
  *
  * @param attributes sends a request to this node's attribute manager
@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 record RecentFailures(RevertAttempt.Daemon cib, RevertAttempt.Daemon attributes) {
 
   /**
-   * Clears the failures since a time. For a service that is down it clears all failures, because
-   * the clocks of nodes may differ.
+   * Clears the failures from {@code since} on. For the services in {@code down} it clears older
+   * failures too, because the clocks of nodes may differ.
    */
   void clear(Instant since, List<String> down) throws IOException {
     ClusterState cluster = Services.present(cib.ask(Element.of("query")));
@@ -53,8 +53,8 @@ record RecentFailures(RevertAttempt.Daemon cib, RevertAttempt.Daemon attributes)
   }
 
   /**
-   * Clears a resource's failures on a node. An active resource keeps its history, which alone shows
-   * that it still runs with the parameters of the reverted change.
+   * Clears a resource's failures on a node. An active resource keeps its history, since only the
+   * history shows that it still runs with the parameters of the reverted change.
    */
   private void clear(ClusterState cluster, Node node, String id) throws IOException {
     if (instances(cluster, id).noneMatch(one -> one.status().running().contains(node))) {

@@ -36,11 +36,11 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * Keeps or undoes a change whose deadline has passed. An attempt blocks. Its edit is bound to the
- * version that it has read, so only one node's attempt succeeds.
+ * One attempt to keep or undo a change whose deadline has passed. It blocks. Its edit applies only
+ * to the CIB version that it has read, so only one node's attempt succeeds.
  *
- * <p>It acts with the rights of the cluster. So it undoes only the one change that has stored the
- * pending revert, and only if no administrator has changed anything since.
+ * <p>It acts with the rights of the cluster. To limit that power, it undoes only the change that
+ * added the pending revert, and only if no administrator has changed anything since.
  *
  * @param reverted receives the time of a change that was undone, and the services that were down
  */
@@ -52,11 +52,11 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     Element ask(Element request) throws IOException;
   }
 
-  /** The configurations before and after the change that has stored the pending revert. */
+  /** The configurations before and after the change that is to be reverted, and its time. */
   private record Step(Cib before, Cib after, Instant time) {}
 
   /**
-   * Returns the decision, or empty if it is postponed or left to another node.
+   * Keeps or undoes the change. Returns empty if that is postponed or left to another node.
    *
    * @param lastResort whether to drop the revert if this node's history lacks the change
    * @param interrupted whether a command has made a temporary change since the revert was stored
@@ -87,7 +87,7 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
         new ConfigurationMerge(cib.root(), step.get().before().root(), false).merged();
     List<CibEdit> edits = new ArrayList<>(ConfigurationEdits.between(cib.root(), restored));
     edits.addAll(Authors.edits(cib.root(), restored, Optional.of(Author.Simple.ADMINISTRATOR)));
-    // Erase failures that the revert would revive: no administrator can clean them up first.
+    // Erase old failures of resources that the revert brings back; nobody else can in time.
     for (RevivedFailure failure : RevivedFailure.between(cib.root(), restored)) {
       Stream.of(failure.orphan().id(), failure.orphan().configId())
           .distinct()
@@ -99,7 +99,7 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     return decision;
   }
 
-  /** Removes a pending revert before its deadline if a later change has cancelled it. */
+  /** Removes a pending revert early, if a change since the CIB {@code applied} cancels it. */
   Optional<RevertDecided> dropIfCancelled(PendingRevert order, Cib applied)
       throws IOException, CibException {
     Cib cib = Cib.of(manager.ask(Element.of("query")));
@@ -115,12 +115,12 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** Whether a running command stops a resource or moves a role. */
+  /** Whether a running command has temporarily stopped or moved a resource. */
   static boolean hasTemporaryChange(Cib cib) {
     return !TemporaryChanges.byCommand(cib.root()).isEmpty();
   }
 
-  /** Whether the cluster still works on one of these services, and none of them has failed. */
+  /** Whether operations are running or planned for these services, and none has failed. */
   private static boolean areReturning(Cib cib, List<String> down) {
     ClusterState now = Services.present(cib.root());
     List<Resource> parts =
@@ -134,9 +134,9 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
   }
 
   /**
-   * Searches the history backwards for the change that stored the revert. Dropped automatic changes
-   * leave equal gaps in numbers and versions. Any other gap ends the search: it could hide a
-   * change.
+   * Searches the CIB's history backwards for the change that added the revert. Where automatic
+   * changes were dropped, entry numbers and versions jump by the same amount. Any other gap ends
+   * the search, since it could hide a change.
    */
   private Optional<Step> step(Cib cib, PendingRevert order) throws IOException, CibException {
     CibVersion present = cib.version().ofConfiguration();

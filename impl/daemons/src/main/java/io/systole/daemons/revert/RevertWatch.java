@@ -24,16 +24,16 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Waits for the deadline of a {@link PendingRevert}, and starts attempts until the revert is gone
- * from the CIB. A timer runs only while a revert is pending. For the controller's event loop.
+ * from the CIB. A timer runs only while one is pending. Use it only on the event loop.
  */
 public final class RevertWatch implements AutoCloseable {
 
-  /** The other nodes leave this much time to the DC. It is also the pause between attempts. */
+  /** The pause between attempts. Other nodes also let the DC try first for this long. */
   private static final Duration RETRY = Duration.ofSeconds(5);
 
   /**
-   * How long a node that lacks the earlier configuration waits for the other nodes. Also how long a
-   * controller that starts after the deadline waits for the services.
+   * A node whose history lacks the earlier configuration drops the revert this long after the
+   * deadline. A controller that starts after the deadline gives the services this much time.
    */
   private static final Duration GRACE = Duration.ofMinutes(1);
 
@@ -45,13 +45,13 @@ public final class RevertWatch implements AutoCloseable {
   private Optional<PendingRevert> pending = Optional.empty();
   private Optional<EventLoop.Timer> timer = Optional.empty();
 
-  /** The first CIB with the pending revert that this controller has seen. */
+  /** The CIB in which this controller first saw the pending revert. */
   private Cib applied = Cib.empty();
 
   private CibVersion configured = CibVersion.ZERO;
   private boolean cancelled;
 
-  /** Whether a command has made a temporary change while the revert is pending. */
+  /** Whether a command has temporarily stopped or moved a resource during the pending revert. */
   private boolean interrupted;
 
   private boolean hasSeenCib;
@@ -101,7 +101,7 @@ public final class RevertWatch implements AutoCloseable {
     pending = Optional.empty();
   }
 
-  /** Reads the clock at least once per {@link #RETRY}, since the time of day may jump. */
+  /** Checks the deadline at least once per {@link #RETRY}, since the time of day may jump. */
   private void tick() {
     long late = context.platform().nowMillis() - dueMillis;
     long pause = late < 0 ? Math.min(-late, RETRY.toMillis()) : RETRY.toMillis();
@@ -122,7 +122,7 @@ public final class RevertWatch implements AutoCloseable {
     }
   }
 
-  /** Each attempt has its own connection, because the CIB manager holds a change until its end. */
+  /** Uses a new connection, since the CIB manager holds a refused change until that closes. */
   private void attempt(
       PendingRevert order, Optional<Cib> overtaken, boolean lastResort, boolean byCommand) {
     String failure = "";

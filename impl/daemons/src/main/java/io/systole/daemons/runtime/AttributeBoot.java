@@ -6,9 +6,8 @@ import java.nio.file.Path;
 import java.util.logging.Level;
 
 /**
- * Names the boot to which this node's transient attributes belong. The attributes also end with a
- * clean stop, but a DC cannot purge them on nodes that are absent then. So that stop changes the
- * name.
+ * The boot id that labels this node's transient attributes. A clean stop also ends the attributes,
+ * but the DC cannot purge them on absent nodes. So if a node is absent, the stop changes the id.
  */
 public final class AttributeBoot {
 
@@ -28,7 +27,7 @@ public final class AttributeBoot {
     }
   }
 
-  /** Records a clean stop that some other nodes miss because they are absent. */
+  /** Changes the id. Call it at a clean stop of this node while another node is absent. */
   public static void end(RoleContext context) {
     try (Disk.OpenFile file = context.platform().disk().open(stops(context))) {
       file.append(new byte[] {'\n'});
@@ -37,7 +36,7 @@ public final class AttributeBoot {
     }
   }
 
-  /** The file has one byte per stop. */
+  /** The file that counts the calls of {@code end}, with one byte per call. */
   private static Path stops(RoleContext context) {
     return context.configuration().run().resolve("missed-stops");
   }

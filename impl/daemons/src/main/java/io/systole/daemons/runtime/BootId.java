@@ -25,7 +25,7 @@ public final class BootId {
 
   private BootId() {}
 
-  /** Whether the id is stored, so that a different id proves a loss of power. */
+  /** Whether this boot id could be stored. Only then does a different id prove a power loss. */
   public static boolean isKept(String mark) {
     return !mark.startsWith(UNKEPT);
   }
@@ -50,7 +50,7 @@ public final class BootId {
     }
   }
 
-  /** As much of the id of this run as this user may read. Creates no file. */
+  /** The id of this run, or only its kernel part if this user can't read the rest. No writes. */
   public static String visible(Path memory) throws IOException {
     Path file = memory.resolve(FILE);
     String kernel = Files.readString(BOOT_ID).strip() + "/";

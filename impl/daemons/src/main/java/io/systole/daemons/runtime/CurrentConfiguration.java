@@ -27,7 +27,7 @@ public final class CurrentConfiguration implements AutoCloseable {
   /** The file is also read at this interval, since the kernel does not report every change. */
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  /** A write of the file counts as finished after this time without a file event. */
+  /** The file is read only after this long without a change, so that it is complete. */
   private static final Duration WRITING = Duration.ofMillis(50);
 
   private static final Logger LOG = Logger.getLogger(CurrentConfiguration.class.getName());
@@ -86,7 +86,7 @@ public final class CurrentConfiguration implements AutoCloseable {
     try {
       current = before.withPresentEngine();
     } catch (ConfigurationException e) {
-      // Somebody may be editing the file. Corosync keeps its list in that case, too.
+      // Keep the old nodes, as Corosync does: the file may be invalid while it is being edited.
       LOG.log(Level.FINE, "the list of nodes stays as it is", e);
     }
     return !current.engine().equals(before.engine());

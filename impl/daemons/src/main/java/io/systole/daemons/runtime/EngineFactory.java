@@ -9,7 +9,7 @@ import io.systole.node.config.NodeConfiguration;
 public interface EngineFactory {
 
   /**
-   * Opens a connection that the caller closes.
+   * Opens a connection to the engine. The caller must close it.
    *
    * @param role the calling role, for the engine's logs
    * @param build the build id of the process

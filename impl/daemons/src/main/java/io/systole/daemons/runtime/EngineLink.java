@@ -29,7 +29,7 @@ public final class EngineLink implements AutoCloseable {
   private final AtomicReference<Optional<ClusterEngine>> engine =
       new AtomicReference<>(Optional.empty());
 
-  /** For the worker alone. */
+  /** The joined groups. Only the worker uses this field. */
   private final Map<String, ClusterEngine.Group> groups = new HashMap<>();
 
   private volatile boolean closed;
@@ -52,7 +52,7 @@ public final class EngineLink implements AutoCloseable {
     return link;
   }
 
-  /** Sends to a group, in the order of the calls. Never blocks. For the event loop alone. */
+  /** Sends to a group, in the order of the calls. Never blocks. Call it only on the loop. */
   public void multicast(String group, Element message) {
     if (!listeners.containsKey(group)) {
       throw new IllegalArgumentException(context.role() + " is not in the group " + group);
@@ -113,7 +113,7 @@ public final class EngineLink implements AutoCloseable {
     }
   }
 
-  /** Passes events from the engine's threads to the loop. */
+  /** Passes the engine's events from its threads to the role's event loop. */
   private final class OnLoop implements EngineListener {
 
     private final EngineListener listener;

@@ -83,7 +83,7 @@ public final class EpochGroup implements AutoCloseable {
     ask();
   }
 
-  /** Asks for the epoch in each view until it is known: a message may be lost with a view. */
+  /** Asks the DC for its epoch. A new view may lose a message, so it asks again in each view. */
   private void ask() {
     membership
         .filter(m -> !informed && m.listener().inView)
@@ -133,7 +133,10 @@ public final class EpochGroup implements AutoCloseable {
   /** Passes events from the engine's thread to the loop. */
   private final class OnLoop implements EngineListener {
 
-    /** For the loop only. The disconnection may reach the loop before the result of the join. */
+    /**
+     * Whether the engine has disconnected. The loop may see that before the result of the join.
+     * Only the loop uses these fields.
+     */
     private boolean lost;
 
     private boolean inView;

@@ -8,7 +8,6 @@ import io.systole.xml.Element;
 /** The message that a DC sends in the group {@code epoch}. */
 public final class EpochMessage {
 
-  /** The group in which the message is sent. */
   public static final String GROUP = "epoch";
 
   /** Asks the DC for its epoch, for a role that has missed the announcement. */
@@ -38,9 +37,9 @@ public final class EpochMessage {
   }
 
   /**
-   * Reads the epoch that a message announces.
+   * Reads the announced epoch.
    *
-   * @throws CibException if the message announces no epoch
+   * @throws CibException if the message is no announcement of an epoch
    */
   public static Epoch read(Element message) throws CibException {
     if (!message.is(WORD)) {

@@ -37,7 +37,7 @@ public final class EventLoop implements Executor {
     /** Queues a turn after the earlier turns. May block while the queue is full. */
     void submit(String what, Runnable turn);
 
-    /** As {@link #submit}, but the caller's thread may run the turn if the loop is idle. */
+    /** As {@link #submit}, but if the loop is idle, the turn may run on the caller's thread. */
     default void lend(String what, Runnable turn) {
       submit(what, turn);
     }
@@ -48,7 +48,6 @@ public final class EventLoop implements Executor {
     /** Whether the caller runs within a turn. */
     boolean isInTurn();
 
-    /** Stops running turns. */
     void stop();
   }
 

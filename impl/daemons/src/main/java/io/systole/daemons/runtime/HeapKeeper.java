@@ -36,8 +36,9 @@ public final class HeapKeeper {
   }
 
   /**
-   * Collects if the heap has grown by as much as was in use, so the cost follows the growth. It
-   * collects once more when the growth has ended, since a large plan is garbage only then.
+   * Collects garbage when the heap has grown by the size of its live data, so that the cost is
+   * proportional to the growth. It collects again after the growth has ended, since only then is
+   * the memory of a large plan garbage.
    */
   void look() {
     long size = heap.totalMemory();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** At most one timer per key. For the event loop alone. */
+/** Timers of an event loop, at most one per key. Only that loop may use this. */
 public final class KeyedTimers<K> {
   private final EventLoop loop;
   private final Map<K, EventLoop.Timer> running = new HashMap<>();

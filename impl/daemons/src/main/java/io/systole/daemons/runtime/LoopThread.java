@@ -130,7 +130,7 @@ public final class LoopThread implements EventLoop.Driver {
     }
   }
 
-  /** Gives the caller's thread a turn, if the loop is idle. */
+  /** If the loop is idle, reserves it for the caller's thread. Returns whether it did. */
   private boolean begin(String what) {
     lock.lock();
     try {
@@ -176,7 +176,7 @@ public final class LoopThread implements EventLoop.Driver {
     }
   }
 
-  /** Waits for the next turn. An expired timer is queued behind the waiting events. */
+  /** Waits for the next turn. An expired timer goes to the end of the mailbox. */
   private Optional<Turn> next() throws InterruptedException {
     lock.lock();
     try {

@@ -25,7 +25,6 @@ public final class LoopWatchdog implements AutoCloseable {
     this.limitNanos = limit.toNanos();
   }
 
-  /** Starts to watch the loop. */
   public static LoopWatchdog watch(LoopThread loop, Logger log, Duration limit) {
     LoopWatchdog watchdog = new LoopWatchdog(loop, log, limit);
     watchdog.lookAtNextBeat();

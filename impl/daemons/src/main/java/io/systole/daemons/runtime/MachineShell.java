@@ -20,7 +20,7 @@ public final class MachineShell<S, E, F> {
   private final Runner<S, E, F> runner;
   private final Performer<F> performer;
 
-  /** Carries out an effect, without blocking, and without taking another step meanwhile. */
+  /** Carries out effects. It must not block, or pass the machine another event meanwhile. */
   @FunctionalInterface
   public interface Performer<F> {
 
@@ -56,7 +56,7 @@ public final class MachineShell<S, E, F> {
   }
 
   /**
-   * Opens only the runner of a machine, for a role that performs the effects itself.
+   * Creates only a machine's runner, for a role that carries out the effects itself.
    *
    * @throws RoleException if the trace can't be written
    */

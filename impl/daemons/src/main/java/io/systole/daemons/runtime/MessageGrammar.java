@@ -29,15 +29,15 @@ public final class MessageGrammar implements MessageCheck {
   /** Marks the log line about a role's own message that violates its grammar. */
   static final String VIOLATION = "schema-violation";
 
-  /** How many levels of a message are validated. Deeper elements are payload. */
+  /** How many levels of XML nesting are validated. Deeper elements are payload. */
   private static final int DEPTH = 4;
 
   private static final String STRICT = "strict";
   private static final int LONGEST_QUOTE = 600;
 
   /**
-   * The clients whose requests contain no user input. An executor usually has no other clients, so
-   * it never compiles its grammar, which would take 0.15 s at the first change by an agent.
+   * Clients whose requests have no user input, and are not validated. An executor usually has no
+   * others, and so never compiles its grammar, which would delay an agent's first change by 0.15 s.
    */
   private static final ImmutableSet<String> OWN_CLIENTS =
       ImmutableSet.of("controller", "supervisor", Peer.WAITING_AGENT);

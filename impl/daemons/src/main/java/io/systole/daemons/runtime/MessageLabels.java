@@ -23,7 +23,7 @@ public final class MessageLabels {
         .build();
   }
 
-  /** Reads a message's label as the cause of a step. A missing label reads as zeros. */
+  /** The id in a message's label, as the cause of a step. Missing numbers are read as 0. */
   public static Cause cause(NodeName sender, Element message) {
     return new Cause.Received(
         new MessageId(

@@ -17,7 +17,6 @@ public final class NodeAgents {
 
   private NodeAgents() {}
 
-  /** The resource agents of the role's node. */
   public static ResourceAgents resources(RoleContext context, CommandRunner commands) {
     SystemCommands sbin =
         new SystemCommands(
@@ -34,7 +33,7 @@ public final class NodeAgents {
         new MachineWatcher(runner::unit, starts, settings.services().bus(), context.log()));
   }
 
-  /** The resource agents of a node. {@code beforeCall} picks up newly installed programs. */
+  /** Runs resource agents. {@code beforeCall} makes newly installed commands available. */
   public record ResourceAgents(
       AgentRunner runner, Runnable beforeCall, OperationTimeSpans starts, Watcher watcher) {
 
@@ -45,7 +44,7 @@ public final class NodeAgents {
     }
   }
 
-  /** As {@link AgentEnvironment#memory}, for the role's node. */
+  /** The folder that is lost with the node's power: see {@link AgentEnvironment#memory}. */
   public static Path memory(RoleContext context) {
     return AgentEnvironment.memory(context.configuration());
   }

@@ -14,7 +14,6 @@ import java.util.logging.Logger;
 /** The environment of a role. Safe to use from any thread. */
 public interface RoleContext {
 
-  /** The role's name. */
   String role();
 
   /** The current configuration. Keep no copy: its nodes follow {@code corosync.conf}. */
@@ -42,7 +41,7 @@ public interface RoleContext {
   /** Opens a connection to the engine, which the caller closes. May block. */
   ClusterEngine openEngine() throws EngineException;
 
-  /** Ends the process (in compact mode, the node) because of a cause that no role can survive. */
+  /** Ends this process, with all its roles, after an error from which no role can recover. */
   void fatal(Throwable cause);
 
   /** The server of the role that is called {@code role}, if that runs in this process. */

@@ -130,7 +130,7 @@ public final class RoleHost implements AutoCloseable {
     return context.loop();
   }
 
-  /** From now on a ping is answered only after it has passed through these loops, too. */
+  /** Makes each ping pass through these loops too, so that its answer covers all of them. */
   public void answerFor(ImmutableList<EventLoop> loops) {
     companions = loops;
   }
@@ -300,12 +300,11 @@ public final class RoleHost implements AutoCloseable {
     }
   }
 
-  /** The context that the hosted role receives. */
   private record Context(
       String role, Surroundings surroundings, EventLoop loop, Logger log, long incarnation)
       implements RoleContext {
 
-    /** The bound of incarnations, so that a JSON number holds each incarnation exactly. */
+    /** Incarnations stay below this bound, so that a JSON number holds them exactly. */
     private static final long INCARNATIONS = 1L << 48;
 
     Context(String role, Surroundings surroundings, EventLoop loop) {

@@ -24,8 +24,9 @@ public final class RoleLink implements AutoCloseable {
   private static final Duration SLOWEST_RETRY = Duration.ofSeconds(2);
 
   /**
-   * After a long wait, each pause is the time waited divided by this. On a slow machine, frequent
-   * attempts of the supervisor would take the processor from starting daemons of lower priority.
+   * The pause between attempts to connect grows to the time waited divided by this. On a slow
+   * machine, frequent attempts of the supervisor would take processor time from the starting
+   * daemons, which have a lower priority.
    */
   private static final int WAIT_PER_PAUSE = 25;
 
@@ -50,7 +51,6 @@ public final class RoleLink implements AutoCloseable {
     void disconnected(IpcException reason);
   }
 
-  /** Receives one answer. */
   public interface ReplyHandler {
 
     void replied(Element answer);
@@ -65,7 +65,6 @@ public final class RoleLink implements AutoCloseable {
     this.listener = listener;
   }
 
-  /** Begins to connect to {@code role}. */
   public static RoleLink open(RoleContext context, String role, Listener listener) {
     RoleLink link = new RoleLink(context, role, listener);
     link.connect();
@@ -169,7 +168,10 @@ public final class RoleLink implements AutoCloseable {
   /** Passes events from the connection's thread to the loop. */
   private final class Forwarder implements ClientListener {
 
-    /** For the loop only. The disconnection may reach the loop before the connection does. */
+    /**
+     * Whether the loop has seen the connection begin and end. It may see the end first. Only the
+     * loop uses these fields.
+     */
     private boolean begun;
 
     private boolean ended;

@@ -17,7 +17,7 @@ public final class StartState {
 
   private StartState() {}
 
-  /** The value of {@code standby} that a state asks for, if any. An unknown state is logged. */
+  /** The value of {@code standby} for a start state, if any. An unknown state is logged. */
   public static Optional<String> standby(String node, String state, Logger log) {
     return switch (Ascii.toLowerCase(state)) {
       case STANDBY -> Optional.of("on");

@@ -27,7 +27,7 @@ public final class StateFormat {
     }
   }
 
-  /** As {@link #refusal}, but a disk that fails or hangs is only a warning. */
+  /** As {@link #refusal}, but a disk that fails or hangs causes a warning and no refusal. */
   public static Optional<String> knownRefusal(Path state, Logger log) {
     try {
       return new LocalDisk().inTime(() -> read(state));

@@ -35,7 +35,7 @@ final class Traces {
   private final Path file;
   private final Executor thread = Threads.occasional("trace", 1);
 
-  /** Only {@link #thread} uses it. */
+  /** The trace file's writer. Only {@link #thread} uses it. */
   private Writer out = Writer.nullWriter();
 
   private volatile boolean ended;
@@ -90,7 +90,7 @@ final class Traces {
     out.flush();
   }
 
-  /** Waits for a write, so that the trace is complete if the process dies in the next step. */
+  /** Writes on the trace's thread and waits, so that a crash in the next step loses nothing. */
   private void await(Work work) {
     if (ended) {
       return;

@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Confirms that the view is current. Corosync delivers nothing while it misses a node, except at
- * the last visit of its token. So this node sends two echo messages, one after the other, and waits
- * until each has come back. Only the event loop may use this.
+ * Confirms that the view is current, by sending echo messages to this node itself. While a node is
+ * missing, Corosync delivers nothing, except what it sent at the token's last visit. So one echo is
+ * not enough: a second one is sent when the first has come back. Only the event loop may use this.
  */
 public final class ViewConfirmations {
 
-  /** A message that no machine sees. Older controllers ignore it without a warning. */
+  /** The echo's element name. No machine sees it, and older controllers ignore it silently. */
   public static final String ECHO = "echo";
 
   private final NodeName self;

@@ -8,13 +8,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Logger;
 
 /**
- * Creates the carrier threads of virtual threads at the start, and keeps them alive. The JDK would
- * create each carrier at its first use, and end it after 30 s without work.
+ * Creates the carrier threads of virtual threads when the process starts, and keeps them alive. The
+ * JDK would create each carrier at its first use, and end it after 30 s without work.
  */
 public final class VirtualThreads {
   private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
 
-  /** Few carriers suffice, since virtual threads here only move messages. */
+  /** Few carrier threads suffice, since virtual threads here only move messages. */
   private static final int MAX_CARRIERS = 4;
 
   private static final int KEEP_ALIVE_SECONDS = 20;
@@ -32,7 +32,10 @@ public final class VirtualThreads {
     keepAlive();
   }
 
-  /** Forces all carriers and the JDK's timer to start: threads spin until all run, then park. */
+  /**
+   * Starts all carrier threads and the JDK's timer thread. Each virtual thread spins until all of
+   * them run, so each needs its own carrier. Then it parks, which needs the timer.
+   */
   private static void occupy(int carriers) {
     AtomicInteger absent = new AtomicInteger(carriers);
     long begun = System.nanoTime();

@@ -32,8 +32,8 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the decisions that the last plan did not have, each with the facts that explain it. For the
- * thread that plans.
+ * Finds the decisions of a plan that the previous plan did not have, each with the facts that
+ * explain it. Only the planning thread may use this.
  */
 final class DecisionRecorder {
 
@@ -43,7 +43,7 @@ final class DecisionRecorder {
   private ImmutableSet<PlanDifference.Decision> decided = ImmutableSet.of();
   private Input last = new Input("", false, Map.of());
 
-  /** The part of a plan's input whose changes have events. */
+  /** The facts of a plan's input whose changes can explain a decision. */
   private record Input(String version, boolean quorate, Map<String, Condition> nodes) {
 
     static Input of(ClusterState cluster) {
@@ -56,7 +56,10 @@ final class DecisionRecorder {
           nodes);
     }
 
-    /** The changes since an earlier input. The quorum may change one plan later than the nodes. */
+    /**
+     * The changes since an earlier input. The quorum may change one plan after the nodes do, so a
+     * change of the quorum reports all nodes again.
+     */
     News since(Input earlier) {
       boolean votes = quorate != earlier.quorate;
       return new News(
@@ -97,7 +100,7 @@ final class DecisionRecorder {
               Sets.filter(node.attributes().keySet(), name -> name.startsWith("fail-count-"))));
     }
 
-    /** The assumed earlier state of an unknown node, so that it counts as joined or lost. */
+    /** The assumed earlier state of a node seen for the first time, so it counts as changed. */
     Condition opposite() {
       return new Condition(!online, false, false, health, failures);
     }
@@ -137,7 +140,7 @@ final class DecisionRecorder {
         .toList();
   }
 
-  /** The families for which the ledger has steps of an earlier plan. */
+  /** The families that still have duties from an earlier plan in the ledger. */
   private static Set<Resource> owing(ClusterState cluster, Families families) {
     Set<String> names = new HashSet<>();
     Duties.stored(cluster).stream()

@@ -12,7 +12,7 @@ import java.time.Duration;
 
 /**
  * The CIB of a client's last request, so that the next request need only contain the changes.
- * Sending and parsing a large CIB takes longer than planning with it. For one thread.
+ * Sending and parsing a large CIB takes longer than planning with it. Only one thread may use this.
  */
 final class KeptCib {
 

@@ -49,7 +49,7 @@ public final class SchedulerRole implements Role {
           "the scheduler does not have the CIB that this patchset is for",
           "send the whole CIB");
 
-  /** The longest time for a plan. Pings bypass the worker, so they miss a plan that hangs. */
+  /** The time limit of a plan. The supervisor's pings do not notice a hanging worker. */
   private static final Duration PLAN_LIMIT = Duration.ofMinutes(5);
 
   /** The maximum number of warnings logged for one configuration. */
@@ -65,10 +65,10 @@ public final class SchedulerRole implements Role {
   /** The clients that have asked for their CIB to be kept. */
   private final Set<Long> keepers = new HashSet<>();
 
-  /** For the worker alone. */
+  /** The CIB of the last client that asked to keep it. Only the worker uses this field. */
   private Optional<KeptCib> kept = Optional.empty();
 
-  /** The warnings already logged, and their configuration. Only the worker uses them. */
+  /** The warnings logged for the configuration {@code toldOf}. Only the worker uses both. */
   private ImmutableSet<String> told = ImmutableSet.of();
 
   private final DecisionRecorder decisions = new DecisionRecorder();
@@ -128,7 +128,7 @@ public final class SchedulerRole implements Role {
     journal.close();
   }
 
-  /** Plans within the limit, or else ends the process, since a thread cannot be stopped. */
+  /** Runs the planning. Past the limit it ends the process, since a thread can't be stopped. */
   private void inTime(Runnable planning) {
     RoleContext here = context.orElseThrow();
     here.loop()
@@ -181,7 +181,7 @@ public final class SchedulerRole implements Role {
     reportOptions(live.cluster().cib());
   }
 
-  /** Stores the input of the DC's plans. Checks the user, as anyone can claim to be the DC. */
+  /** Stores the input of a DC's plan. Any client can claim to be the DC, so check its user. */
   private void keepInput(IpcRequest request, Plan live, Element graph, Instant planned) {
     if (Values.isTrue(request.body().attribute("ledger", ""))
         && AccessPolicy.ownerAndRoot().allows(request.peer().credentials())

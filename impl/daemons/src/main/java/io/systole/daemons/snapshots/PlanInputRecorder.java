@@ -29,7 +29,7 @@ public final class PlanInputRecorder implements AutoCloseable {
   private final RoleContext context;
   private final SnapshotWriter writer;
 
-  /** The digests of the last input and its graph. For the writer's thread alone. */
+  /** The digests of the last plan's CIB and graph. Only the writer's thread uses this. */
   private List<Digest> last = List.of();
 
   public PlanInputRecorder(RoleContext context) {
@@ -100,7 +100,7 @@ public final class PlanInputRecorder implements AutoCloseable {
     String text = PlanDifference.line(change);
     return switch (change) {
       case Change.OfNode one -> {
-        // An unfencing must not hide the fencing before it from a question about the node.
+        // An unfencing names no node, so that a query about the node still finds its fencing.
         ImmutableList<String> subjects =
             one.action().equals("on") ? ImmutableList.of() : ImmutableList.of(one.node());
         yield Optional.of(new Snapshot.Decision(text, subjects, Snapshot.Decision.FENCED));

@@ -29,7 +29,7 @@ final class SnapshotWriter implements AutoCloseable {
   /** The most bytes that wait for the disk, and so also the largest file. */
   static final int MAX_WAITING_BYTES = 8 << 20;
 
-  /** The least size that a disk task counts as, which bounds the number of queued tasks. */
+  /** Each queued disk task counts as at least this many bytes, which bounds their number. */
   static final int TASK_BYTES = 16 << 10;
 
   /** How long a daemon that ends waits for the last snapshots. */
@@ -46,7 +46,7 @@ final class SnapshotWriter implements AutoCloseable {
   /** The number of snapshots lost since the last file was written. */
   private final AtomicLong lost = new AtomicLong();
 
-  /** Guarded by this. */
+  /** Guarded by this object's lock. */
   private boolean closed;
 
   @FunctionalInterface

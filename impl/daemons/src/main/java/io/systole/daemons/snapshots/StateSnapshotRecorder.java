@@ -13,22 +13,22 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Stores this node's CIB once it has settled after a change. The input of a plan shows the cluster
- * before the plan's actions, and is lost with its DC. These states show the cluster afterwards, on
- * every node. Only the event loop may use this.
+ * Stores a snapshot of this node's CIB once it has settled after a change. A plan's stored input
+ * shows the cluster before the actions, and only on the DC. These snapshots show the cluster
+ * afterwards, on every node. Only the event loop may use this.
  */
 public final class StateSnapshotRecorder implements AutoCloseable {
 
-  /** The interval of the checks. A CIB has settled if no change comes for this long. */
+  /** How often to check whether the CIB has settled, that is, was unchanged for this long. */
   static final Duration LOOK = Duration.ofSeconds(1);
 
-  /** The delay of the first check after a change. Most transitions end sooner. */
+  /** The delay from a CIB change to the first check. Most transitions end sooner. */
   static final Duration FIRST_LOOK = Duration.ofSeconds(2);
 
-  /** A CIB that does not settle is kept after this time. */
+  /** A CIB that keeps changing is stored anyway, this long after the first change. */
   static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
-  /** The least interval of states that differ only in node attributes, which change often. */
+  /** The least time between snapshots that differ only in the often changing node attributes. */
   static final Duration ATTRIBUTES_ALONE = Duration.ofMinutes(10);
 
   private final RoleContext context;
@@ -37,12 +37,10 @@ public final class StateSnapshotRecorder implements AutoCloseable {
   private Optional<Change> pending = Optional.empty();
   private Optional<EventLoop.Timer> timer = Optional.empty();
 
-  /** For the writer's thread alone. */
+  /** The last stored snapshot. Only the writer's thread uses this field. */
   private Optional<Kept> last = Optional.empty();
 
-  /**
-   * @param dc the DC that this node had at the time of the change
-   */
+  /** A CIB that is not stored yet, with the DC that this node knew when the CIB changed. */
   private record Change(Cib cib, Optional<NodeName> dc, long millis, Duration elapsed) {}
 
   private record Kept(Digest essence, Duration elapsed) {}
@@ -64,7 +62,7 @@ public final class StateSnapshotRecorder implements AutoCloseable {
     }
   }
 
-  /** Stores the pending state, so that the last state shows the stops of the resources. */
+  /** Stores the CIB without further waiting, so the last snapshot shows the stopped resources. */
   @Override
   public void close() {
     timer.ifPresent(EventLoop.Timer::cancel);
@@ -117,7 +115,7 @@ public final class StateSnapshotRecorder implements AutoCloseable {
         && next.elapsed().minus(before.elapsed()).compareTo(ATTRIBUTES_ALONE) < 0;
   }
 
-  /** The digest of all but the transient attributes and the count of updates. */
+  /** The digest of the CIB without its transient attributes and {@code num_updates}. */
   private static Digest essence(Cib cib) {
     Element status =
         cib.status()

@@ -13,7 +13,7 @@ final class Summaries {
 
   private Summaries() {}
 
-  /** The part of a summary that only a plan has. */
+  /** The fields that only a plan's snapshot has: the graph's digest, decisions, failure ages. */
   record Planned(
       String graph,
       ImmutableList<Snapshot.Decision> decisions,

@@ -60,7 +60,7 @@ public final class CompactRole implements Role {
     }
   }
 
-  /** Begins to stop the node. For any thread. */
+  /** Begins to stop the node. Any thread may call this. */
   public void askStop() {
     stopAsked = true;
     context.ifPresent(begun -> begun.loop().post("stop", () -> stop(true)));
@@ -146,7 +146,7 @@ public final class CompactRole implements Role {
     return report.build();
   }
 
-  /** A controller that comes back while the node leaves is asked again. */
+  /** Listens to the controller. If it reconnects during a stop, it is asked again to leave. */
   private final class Link implements RoleLink.Listener {
 
     @Override

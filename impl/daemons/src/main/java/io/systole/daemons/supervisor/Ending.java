@@ -4,9 +4,9 @@ package io.systole.daemons.supervisor;
 public enum Ending {
   /** The administrator has asked for the stop. */
   STOP,
-  /** The program was replaced, and roles of two builds are not mixed. */
+  /** Another build was installed. All roles stop, since two builds must not run together. */
   NEW_BUILD,
-  /** The roles keep failing, so the node's peers are to take over. */
+  /** The roles keep failing, so the node gives up and other nodes take over its resources. */
   GIVE_UP,
   /** A role can't work as it is configured, and starting it again would not change that. */
   MISCONFIGURED,

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A file in the state folder with the time at which a supervisor gave up. The file outlasts the
- * fencing that follows. The disk may be what is wrong with the node, so each use has a time limit.
+ * A file in the state folder with the time at which a supervisor gave up on a failing role. It
+ * survives the fencing that follows. The disk may be faulty, so each access has a time limit.
  */
 record GiveUpMark(RoleContext context) {
 

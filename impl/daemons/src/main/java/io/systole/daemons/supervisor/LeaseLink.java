@@ -41,7 +41,7 @@ final class LeaseLink implements RoleLink.Listener, AutoCloseable {
 
           @Override
           public void failed(IpcException reason) {
-            // An adopted fencer of an older build grants no leases, and the peers rely on none.
+            // An older fencer knows no leases, and its peers rely on none. So assume a lease.
             if (reason.error().code().equals("unknown-request")) {
               pass(new Lease(asked + timeoutMillis / 2, false));
             }
@@ -49,7 +49,7 @@ final class LeaseLink implements RoleLink.Listener, AutoCloseable {
         });
   }
 
-  /** A lease counts from the request, so a late answer does not prolong it. */
+  /** Reads a lease. It runs from the time of the request, so a late answer can't prolong it. */
   static Optional<Lease> read(Element answer, long asked) {
     return switch (answer.attribute("status", "")) {
       case "granted" ->

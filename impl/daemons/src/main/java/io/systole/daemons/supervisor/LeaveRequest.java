@@ -9,7 +9,6 @@ final class LeaveRequest {
 
   private LeaveRequest() {}
 
-  /** Receives the result of the request to leave. */
   interface Outcome {
 
     void ended(boolean left, String reason);

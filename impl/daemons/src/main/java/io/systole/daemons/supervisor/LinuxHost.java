@@ -106,7 +106,7 @@ public final class LinuxHost implements NodeHost {
       try {
         manager.get().send(line);
       } catch (IOException e) {
-        // Only log this: the service manager restarts the supervisor if messages stay away.
+        // Only log this. If notifications keep failing, the service manager restarts us.
         context.log().log(Level.FINE, line + " was not sent", e);
       }
     }

@@ -43,7 +43,7 @@ public interface NodeHost {
   /** Sends a line of the protocol of {@code sd_notify}, if a service manager listens. */
   void notifyManager(String line);
 
-  /** Begins the health checks and the rotation of the logs. */
+  /** Starts the node's periodic health checks and log rotation. */
   void beginChores();
 
   void endChores();
@@ -86,7 +86,7 @@ public interface NodeHost {
 
     void feed();
 
-    /** Returns when the device is disarmed. */
+    /** Disarms the device, and waits until that is done. */
     void disarm();
   }
 }

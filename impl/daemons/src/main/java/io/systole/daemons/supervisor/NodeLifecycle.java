@@ -48,9 +48,9 @@ final class NodeLifecycle {
   }
 
   /**
-   * Ends all roles. A role that fails only after it has answered lets the node join each time. The
-   * peers would never fence the node, but would start nothing while they wait. So the node stays
-   * away.
+   * Ends all roles. If the failing role had {@code answered} first, the supervisor delays its own
+   * end and thus its restart. Otherwise the node would rejoin each time: the peers would never
+   * fence it, and would start nothing while they wait for it.
    */
   static Step<SupervisorState, SupervisorEffect> giveUp(
       SupervisorState state, boolean answered, String why, SupervisorEffect... reports) {
@@ -66,7 +66,7 @@ final class NodeLifecycle {
   }
 
   /**
-   * Delays the controller of a node that is back soon after it has given up. If the node joined at
+   * Delays the controller's start if the node gave up shortly before this boot. If it joined at
    * once and failed again, it would interrupt the recovery that its fencing has made possible.
    */
   static Step<SupervisorState, SupervisorEffect> returnLater(
@@ -85,7 +85,7 @@ final class NodeLifecycle {
                     + " s; to join at once, restart it"));
   }
 
-  /** Gives up because a role can't work as it is configured. The role is not started again. */
+  /** Ends all roles because one of them is misconfigured. That role is not restarted. */
   static Step<SupervisorState, SupervisorEffect> misconfigured(
       SupervisorState state, SupervisedRole role, String what) {
     return Step.to(
@@ -99,8 +99,8 @@ final class NodeLifecycle {
   }
 
   /**
-   * Handles a killed process that has not ended. The process does nothing any more, but keeps its
-   * socket and its locks, so no successor can start.
+   * Handles a process that was killed but does not end. It still holds its socket and its locks, so
+   * the role cannot be restarted.
    */
   static Step<SupervisorState, SupervisorEffect> unkillable(
       SupervisorState state, SupervisedRole role) {
@@ -168,7 +168,10 @@ final class NodeLifecycle {
             .build());
   }
 
-  /** Starts the first role, then the rest. The controller awaits all but executor and store. */
+  /**
+   * Starts the first role, and once that answers, the others. The controller waits until all roles
+   * except the executor and the store answer.
+   */
   private static Step<SupervisorState, SupervisorEffect> startNext(SupervisorState before) {
     SupervisorState state = before;
     ImmutableList.Builder<SupervisorEffect> finds = ImmutableList.builder();
@@ -242,7 +245,7 @@ final class NodeLifecycle {
     return state.ending().equals(Optional.of(Ending.NEW_BUILD));
   }
 
-  /** Whether the role is an executor that may finish its operations before an update. */
+  /** Whether the role is the executor, and an update must wait for its running operations. */
   private static boolean finishes(SupervisorState state, SupervisedRole role) {
     return role.name().equals(SupervisorMachine.EXECUTOR)
         && role.phase() == RolePhase.RUNNING

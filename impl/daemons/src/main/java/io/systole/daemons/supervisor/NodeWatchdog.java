@@ -5,9 +5,9 @@ import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 
 /**
- * The facts that decide whether the node's watchdog is fed; see {@link WatchdogRules}. Times are of
- * the supervisor's clock and include its pauses: a supervisor that was stopped for a while must not
- * take an old answer for a recent answer.
+ * The facts that decide whether the node's watchdog is fed; see {@link WatchdogRules}. Times
+ * include the supervisor's own pauses, so that it does not mistake an old answer for a recent one
+ * after it was stopped for a while.
  *
  * @param timeout the milliseconds after which the unfed device resets the node; 0 if the node has
  *     no watchdog
@@ -24,7 +24,6 @@ public record NodeWatchdog(
     Optional<Starvation> starved,
     ImmutableSortedMap<String, Long> answers) {
 
-  /** The state of the device. */
   public enum Device {
     /** The device is disarmed. */
     STOPPED,
@@ -71,12 +70,12 @@ public record NodeWatchdog(
     return load.holding();
   }
 
-  /** Whether an answer given at {@code then} still counts. */
+  /** Whether a role's answer at {@code then} is at most half the watchdog's timeout old. */
   boolean isRecent(long then, long now) {
     return now - then <= timeout / 2;
   }
 
-  /** Whether the role has answered lately. */
+  /** Whether the role has answered within half the watchdog's timeout. */
   boolean hears(String role, long now) {
     Long answer = answers.get(role);
     return answer != null && isRecent(answer, now);
@@ -104,7 +103,7 @@ public record NodeWatchdog(
     return with(new Load(holding, load.asked(), true));
   }
 
-  /** A copy in which starts are possible again. */
+  /** A copy in which resources may start again, so the executor's last answer is not final. */
   NodeWatchdog unsettled() {
     return with(new Load(load.holding(), load.asked(), false));
   }

@@ -6,7 +6,7 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * The controller's event that the cluster counts this node as fenced.
+ * The controller's notice to the supervisor that the cluster counts this node as fenced.
  *
  * @param panic whether the machine is to be restarted at once
  */
@@ -19,7 +19,7 @@ record OwnFencingNotice(boolean panic, String reason) {
         new RoleLink.ReplyHandler() {
           @Override
           public void replied(Element answer) {
-            // The relevant information arrives as an event.
+            // The reply has no content. The notice comes later, as an event.
           }
 
           @Override

@@ -19,14 +19,14 @@ public record ProcessLayout(ImmutableList<String> roles, boolean shared) {
   public static final String CORE = "core";
 
   /**
-   * The roles with their own process. The membership and the running agents must outlive a restart
-   * of the core, and the store's applications must not exhaust the core.
+   * The roles with their own process. The engine and running agents must survive a restart of the
+   * core process, and the store's clients must not exhaust that process.
    */
   private static final ImmutableSet<String> ALONE =
       ImmutableSet.of(
           SupervisorMachine.MESSAGING, SupervisorMachine.EXECUTOR, SupervisorMachine.COORDINATION);
 
-  /** The layout of the daemons that an earlier supervisor has left, or else this layout. */
+  /** The layout of daemons that still run from an earlier supervisor; without any, this one. */
   public ProcessLayout orAsRunning(NodeConfiguration configuration) {
     List<Long> owners =
         core().stream()

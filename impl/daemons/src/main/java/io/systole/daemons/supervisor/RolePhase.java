@@ -16,7 +16,7 @@ public enum RolePhase {
   STUCK(true),
   /** The process was killed and has not ended yet. */
   KILLED(true),
-  /** The executor starts nothing more, and is asked to end when its operations have ended. */
+  /** Executor only: it starts nothing more, and is stopped once its operations have ended. */
   FINISHING(true),
   /** The process was asked to end. */
   STOPPING(true),

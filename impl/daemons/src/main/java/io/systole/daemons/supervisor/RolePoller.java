@@ -7,15 +7,14 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The periodic requests of a supervisor to its roles.
+ * Sends the supervisor's periodic requests to its roles.
  *
- * @param told receives each answer as an event, with a name
+ * @param told receives each answer as an event, with a label for the trace
  * @param now the supervisor's clock, in milliseconds
  * @param condition whether to ask also for quorum and resources, which the watchdog needs
  */
 record RolePoller(Told told, LongSupplier now, boolean condition) {
 
-  /** Receives a role's answer as an event. */
   @FunctionalInterface
   interface Told {
     void step(SupervisorEvent event, String what);
@@ -53,7 +52,7 @@ record RolePoller(Told told, LongSupplier now, boolean condition) {
     told.step(new SupervisorEvent.HoldingTold(holds(state), asked, now.getAsLong()), "resources");
   }
 
-  /** An executor of an older build reports only how many operations of all kinds wait. */
+  /** An older executor lacks "due". Its count of all waiting operations is used instead. */
   private void executorClosed(Element state) {
     String due = state.attribute("due", state.attribute("waiting", "0"));
     boolean holding = holds(state) || !due.equals("0");

@@ -45,8 +45,8 @@ final class RoleProcess implements NodeHost.Supervised {
   static final String NO_LOG_FILE = "--no-log-file";
 
   /**
-   * Starts a process whose output goes to the end of {@code log}. If that disk fails or hangs, the
-   * process shares the supervisor's output, and opens the file itself when the disk works again.
+   * Starts a process whose output is appended to {@code log}. If the log's disk fails or hangs, the
+   * process inherits the supervisor's output, and opens its log itself once the disk works.
    */
   static RoleProcess launch(ImmutableList<String> command, Path log) throws IOException {
     try {

@@ -116,7 +116,6 @@ final class ServiceManager {
     }
   }
 
-  /** A call of the C library. */
   @FunctionalInterface
   private interface Call {
     long call() throws Throwable;

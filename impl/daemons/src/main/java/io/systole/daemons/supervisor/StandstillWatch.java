@@ -11,14 +11,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Detects a store's process that neither answers nor computes. One replica of two may go on alone
- * only when the other's process has ended, so the kill cannot wait for {@code ping-timeout}. A
- * process that is merely busy gets the whole timeout. Only the event loop may use this.
+ * Detects that the store's process neither answers nor uses the processor. Of two replicas, one may
+ * go on alone only when the other's process has ended. So such a process is killed before {@code
+ * ping-timeout}, while a busy one gets the whole timeout. Only the event loop may use this.
  */
 final class StandstillWatch implements RoleLink.ReplyHandler {
   static final Duration INTERVAL = Duration.ofMillis(500);
 
-  /** The idle checks that mean a standstill. Not a time, so a supervisor's pause is ignored. */
+  /** How many idle checks make a standstill. Unlike a time, a count omits our own pauses. */
   private static final int MAX_STILL_LOOKS = 3;
 
   /** The processor time that the background threads of a blocked process may use. */

@@ -50,7 +50,7 @@ public record SupervisedRole(
     return new SupervisedRole(name, newPhase, pid, build, now, heard, failures, hung, restarts);
   }
 
-  /** A copy after a failure. If it was not {@code soon} after the start, a new row begins. */
+  /** A copy after a failure. Unless it came {@code soon} after the start, the count restarts. */
   SupervisedRole failed(boolean soon) {
     int row = soon ? failures + 1 : 1;
     return new SupervisedRole(
@@ -64,7 +64,7 @@ public record SupervisedRole(
         : new SupervisedRole(name, phase, pid, build, since, heard, 0, 0, restarts);
   }
 
-  /** A copy with the time since the last answer added to {@link #hung}. */
+  /** A copy in which {@link #hung} has grown by the time since the role last answered. */
   SupervisedRole hungUntil(long now) {
     return new SupervisedRole(
         name, phase, pid, build, since, heard, failures, hung + now - heard, restarts);

@@ -18,8 +18,8 @@ final class SupervisionTimer {
   }
 
   /**
-   * Schedules the next check in {@code millis}. A check that is due within a tick is replaced only
-   * by a longer delay, so that a stream of events cannot postpone it forever.
+   * Schedules the next check in {@code millis}. If both the pending check and the new one are due
+   * within a tick, the pending one stays. Else a stream of events could postpone it forever.
    */
   void plan(long millis, long tick) {
     if (urgent && millis <= tick) {

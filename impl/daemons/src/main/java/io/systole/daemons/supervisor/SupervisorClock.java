@@ -3,10 +3,10 @@ package io.systole.daemons.supervisor;
 import com.google.common.collect.ImmutableList;
 import io.systole.kernel.Step;
 
-/** The supervisor's reactions to the passing of time. */
+/** Handles the supervisor's ticks: pings the roles, and enforces their timeouts. */
 final class SupervisorClock {
 
-  /** How often in a row a process that stands still is killed before its ping timeout. */
+  /** After this many failures in a row, a standstill no longer causes an early kill. */
   static final int MAX_EARLY_KILLS = 5;
 
   private SupervisorClock() {}
@@ -71,8 +71,8 @@ final class SupervisorClock {
   }
 
   /**
-   * Kills a process that stands still at once, since the peer waits. A role that keeps failing gets
-   * its whole {@code ping-timeout}, so that short hangs cannot make the node give up.
+   * Kills a process in a standstill at once, since the other node's replica waits for it. A role
+   * that keeps failing gets its whole {@code ping-timeout}, lest short hangs end the node.
    */
   static Step<SupervisorState, SupervisorEffect> stoodStill(
       SupervisorState state, SupervisedRole role, long pid) {
@@ -94,7 +94,7 @@ final class SupervisorClock {
         new SupervisorEffect.Kill(role.name(), pid));
   }
 
-  /** Checks a running role. The ping timeout counts only from when the ping was due. */
+  /** Pings a running role if that is due. The ping timeout counts from that due time. */
   private static Step<SupervisorState, SupervisorEffect> running(
       SupervisorState state, SupervisedRole role) {
     long due = role.heard() + state.limits().peace();
@@ -104,7 +104,10 @@ final class SupervisorClock {
     return isOver(state, due, 0) ? ping(state, role) : Step.to(state);
   }
 
-  /** Handles a silent role. Gives up after repeated hangs, since the node may join each time. */
+  /**
+   * Handles a role that does not answer. After repeated hangs the node gives up, since it might
+   * otherwise rejoin the cluster after each restart.
+   */
   private static Step<SupervisorState, SupervisorEffect> silent(
       SupervisorState state, SupervisedRole role) {
     SupervisedRole failing = role.forgiven();

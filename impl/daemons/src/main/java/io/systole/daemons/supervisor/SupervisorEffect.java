@@ -10,8 +10,8 @@ public sealed interface SupervisorEffect {
   record Launch(String role) implements SupervisorEffect {}
 
   /**
-   * Ping the role's event loop. If the node has a watchdog, also query the controller and the
-   * executor; their answers become {@code QuorumTold} and {@code HoldingTold}.
+   * Ping the role's event loop. With a watchdog, a ping of the controller also asks for quorum
+   * ({@code QuorumTold}), and one of the executor for its resources ({@code HoldingTold}).
    */
   record Ping(String role) implements SupervisorEffect {}
 
@@ -22,8 +22,8 @@ public sealed interface SupervisorEffect {
   record Finish(String role, long pid) implements SupervisorEffect {}
 
   /**
-   * Ask the executor to take no further orders; may end in {@code ExecutorClosed}. Each step
-   * repeats it until then.
+   * Ask the executor to take no further orders. Every step repeats this request until the event
+   * {@code ExecutorClosed} arrives.
    */
   record CloseExecutor() implements SupervisorEffect {}
 
@@ -36,7 +36,7 @@ public sealed interface SupervisorEffect {
   /** Ask the controller to have this node's resources moved away; ends in {@code LeaveEnded}. */
   record AskLeave() implements SupervisorEffect {}
 
-  /** Store that the node has given up; the next supervisor may get {@code GaveUpBefore}. */
+  /** Record on disk that the node gave up, so the next supervisor gets {@code GaveUpBefore}. */
   record RememberGivingUp() implements SupervisorEffect {}
 
   /** Restart the machine without waiting for anything. */

@@ -10,9 +10,9 @@ public sealed interface SupervisorEvent {
   record Began(long now) implements SupervisorEvent {}
 
   /**
-   * An earlier supervisor has given up on a failing role, and has not stayed away afterwards.
+   * An earlier supervisor gave up on a failing role, and ended before its delay was over.
    *
-   * @param ago the milliseconds since then; negative if the time of day was set back
+   * @param ago the milliseconds since it gave up; negative if the time of day was set back
    */
   record GaveUpBefore(long ago, long now) implements SupervisorEvent {}
 
@@ -56,7 +56,7 @@ public sealed interface SupervisorEvent {
    */
   record LeaveEnded(boolean left, String reason, long now) implements SupervisorEvent {}
 
-  /** A process has neither answered nor computed for a while, and its peer waits for it. */
+  /** The store's process neither answers nor uses the processor, and the other replica waits. */
   record StoodStill(String role, long pid, long now) implements SupervisorEvent {}
 
   /** The executor runs no more operations, or does not answer. */

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param pingTimeout the time without an answer after which a role counts as stuck
  * @param startTimeout the time in which a started role must answer
  * @param stopTimeout the time after which a role that was asked to stop is killed
- * @param leaveTimeout the time after which a leaving node stops without its cluster's consent
+ * @param leaveTimeout the time after which a leaving node stops without the DC's permission
  * @param restartsPerMinute the most restarts in a minute; with more, the node gives up
  * @param watchdogTimeout the time after which the watchdog resets the node; 0 if there is none
  * @param stayAway how long a supervisor that has given up on a failing role delays its end
@@ -33,7 +33,7 @@ public record SupervisorLimits(
   /** The window for counting restarts, and the uptime after which failures are forgotten. */
   static final long MINUTE = 60_000;
 
-  /** The pause before a restart after the second failure in a row; it doubles from then on. */
+  /** The pause before restarting a role that failed twice in a row. Each failure doubles it. */
   static final long FIRST_REST = 100;
 
   static final long LONGEST_REST = 5_000;
@@ -46,26 +46,29 @@ public record SupervisorLimits(
    */
   static final long LONGEST_CALM = 10_000;
 
-  /** The most failures in a row. The pauses would keep a role below the limit per minute. */
+  /**
+   * The most failures of a role in a row. The limit per minute is not enough, since the pauses
+   * between restarts keep a role below it.
+   */
   static final int FAILURES_IN_A_ROW = 20;
 
-  /** How long a node that has given up stays away: long enough for the peers to fence it. */
+  /** How long a node that has given up stays out of the cluster, so that its peers fence it. */
   static final long STAY_AWAY = 120_000;
 
-  /** How long after giving up a node may rejoin, so that the peers can fence and recover. */
+  /** The least time from giving up to rejoining, in which the peers fence and recover. */
   static final long RETURN_AFTER = 240_000;
 
-  /** The interval between checks of the roles, unless all is calm. Timeouts end at a check. */
+  /** The shortest interval between checks of the roles. Only a check detects a timeout. */
   long tick() {
     return Math.min(pingInterval, LONGEST_TICK);
   }
 
-  /** How long after its answer a role is not pinged again. */
+  /** The time from a role's answer until its next ping is due. */
   long peace() {
     return watchdogTimeout == 0 ? pingInterval - tick() : 0;
   }
 
-  /** Why the node gives up after this failure, if it does. */
+  /** The reason to give up, if this failure exceeds a limit on restarts. */
   Optional<String> excess(int restartsInMinute, SupervisedRole failed) {
     if (restartsInMinute > restartsPerMinute) {
       return Optional.of(

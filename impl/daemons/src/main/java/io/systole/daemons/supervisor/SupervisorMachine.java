@@ -79,12 +79,12 @@ public final class SupervisorMachine
     if (step.refusal().isPresent()) {
       return Step.refuse(before, step.refusal().get());
     }
-    // A request that has just failed would fail again. It is repeated with the next event.
+    // After a failed request to leave, ask again only at the next event, not at once.
     boolean leaveFailed = e instanceof SupervisorEvent.LeaveEnded ended && !ended.left();
     return leaveFailed ? step : NodeLifecycle.proceed(step);
   }
 
-  /** Advances the clock. The waking time grows by a capped amount, so pauses do not count. */
+  /** Advances the clock. {@code awake} grows by a capped amount, so it omits process pauses. */
   private static SupervisorState at(SupervisorState state, long now) {
     if (state.clock() == 0) {
       return state.withTime(now, state.awake());

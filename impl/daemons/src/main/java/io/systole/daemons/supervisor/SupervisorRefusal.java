@@ -6,7 +6,6 @@ import io.systole.kernel.Refusal;
 public enum SupervisorRefusal implements Refusal {
   /** The node has ended. */
   ENDED,
-  /** There is no such role. */
   UNKNOWN_ROLE,
   /** The event is about another process than the watched process. */
   OTHER_PROCESS,

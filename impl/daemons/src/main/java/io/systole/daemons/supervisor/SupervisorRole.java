@@ -43,7 +43,6 @@ public final class SupervisorRole implements Role {
   private volatile boolean stopAsked;
   private volatile @Nullable Begun begun;
 
-  /** The parts that exist once the role has started. */
   private record Begun(
       RoleContext context,
       NodeHost host,
@@ -102,7 +101,7 @@ public final class SupervisorRole implements Role {
     }
   }
 
-  /** Begins to stop the node. For any thread. */
+  /** Begins to stop the node. Any thread may call this. */
   public void askStop() {
     stopAsked = true;
     Begun here = begun;
@@ -124,7 +123,7 @@ public final class SupervisorRole implements Role {
     }
   }
 
-  /** Leaves the processes running for the next supervisor. {@code askStop} stops them. */
+  /** Ends only the supervisor, so the next can adopt its roles. {@code askStop} ends those. */
   @Override
   public void stop() {
     links.values().forEach(RoleLink::close);
@@ -177,8 +176,8 @@ public final class SupervisorRole implements Role {
   }
 
   /**
-   * Schedules the next check. While a process has no link, the check comes at the next tick,
-   * because nothing would report the end of that process.
+   * Schedules the next check of the roles. While a role is not connected, that is the next tick,
+   * because no disconnection would report the end of its process.
    */
   private void planLook() {
     long tick = state().limits().tick();
@@ -348,7 +347,7 @@ public final class SupervisorRole implements Role {
     owner.ended(ending);
   }
 
-  /** The give-up mark; empty without a service manager, as nothing restarts the node then. */
+  /** Empty without a service manager: nothing restarts the node then, so it needs no mark. */
   private Optional<GiveUpMark> mark() {
     return host().hasServiceManager() ? Optional.of(new GiveUpMark(context())) : Optional.empty();
   }
@@ -433,7 +432,7 @@ public final class SupervisorRole implements Role {
    * @param restarted whether a service manager starts another supervisor when this one fails
    */
   static SupervisorLimits limits(Supervision configured, boolean restarted) {
-    // With a watchdog, the supervisor does not return: its end leads to a reset of the node.
+    // With a watchdog, the supervisor's end resets the node, so it need not delay a restart.
     boolean wouldReturn = restarted && configured.watchdog().isEmpty();
     return new SupervisorLimits(
         configured.pingInterval().toMillis(),

@@ -95,7 +95,7 @@ public record SupervisorState(
     return withWatchdog(newWatchdog);
   }
 
-  /** A copy in which the node is up again after a stop of its roles. */
+  /** A copy in phase UP, to start the roles again after they were stopped for an update. */
   SupervisorState again() {
     return new SupervisorState(
         limits,

@@ -34,7 +34,7 @@ final class WatchdogFeeder implements NodeHost.Watchdog {
   private final Consumer<String> failed;
   private final ExecutorService thread = Threads.kept("watchdog");
 
-  /** For the thread alone. */
+  /** The open device. Only the watchdog's thread uses this field. */
   private Optional<WatchdogDevice> device = Optional.empty();
 
   WatchdogFeeder(Watchdog watchdog, Path run, LongSupplier nanos, Consumer<String> failed) {
@@ -89,7 +89,7 @@ final class WatchdogFeeder implements NodeHost.Watchdog {
         }));
   }
 
-  /** Drops a feed that was queued for too long: the peers' wait does not allow for the delay. */
+  /** Feeds, unless the call was queued too long: the peers assume that a feed is prompt. */
   @Override
   public void feed() {
     long ordered = nanos.getAsLong();

@@ -36,7 +36,7 @@ final class WatchdogRules {
     return Step.to(state.with(state.watchdog().with(Device.INHERITED).inDoubt()));
   }
 
-  /** The executor has reported whether the node holds resources. */
+  /** Records whether the node holds resources. The executor's first report arms the device. */
   static Step<SupervisorState, SupervisorEffect> holdingTold(
       SupervisorState state, SupervisorEvent.HoldingTold told) {
     if (state.watchdog().load().settled() && state.phase() != NodePhase.UP) {
@@ -57,7 +57,7 @@ final class WatchdogRules {
         : Step.to(state.with(watchdog));
   }
 
-  /** The fencer has answered. Answers can overtake each other, so a lease never shrinks. */
+  /** Records a lease. The fencer's answers can arrive out of order, so a lease never shrinks. */
   static Step<SupervisorState, SupervisorEffect> leaseTold(
       SupervisorState state, SupervisorEvent.LeaseTold told) {
     Lease before = state.watchdog().lease();
@@ -69,14 +69,14 @@ final class WatchdogRules {
     return lease.revoked() ? armedIfStopped(state, watchdog) : Step.to(state.with(watchdog));
   }
 
-  /** A role has crashed. An executor may have started a resource since its last answer. */
+  /** After the executor crashes, assume resources: it may have started one since it answered. */
   static SupervisorState crashed(SupervisorState state, SupervisedRole role) {
     return role.name().equals(SupervisorMachine.EXECUTOR) && takesOrders(state)
         ? state.with(state.watchdog().inDoubt())
         : state;
   }
 
-  /** Ends the node if the device fails: peers would rely on a reset that never comes. */
+  /** Ends the node if the watchdog fails, since peers would count on a reset that never comes. */
   static Step<SupervisorState, SupervisorEffect> failed(
       SupervisorState state, SupervisorEvent.WatchdogFailed failed) {
     SupervisorState without = state.with(state.watchdog().with(Device.STOPPED));
@@ -88,7 +88,7 @@ final class WatchdogRules {
     };
   }
 
-  /** Feeds the device at the end of a tick, if it may. Spec: {@code WatchdogNode!Looked}. */
+  /** Feeds the watchdog after a tick, if the rules allow it. Spec: {@code WatchdogNode!Looked}. */
   static Step<SupervisorState, SupervisorEffect> feed(
       Step<SupervisorState, SupervisorEffect> tick) {
     SupervisorState before = tick.state();
@@ -134,7 +134,7 @@ final class WatchdogRules {
         : Optional.empty();
   }
 
-  /** Whether a DC could have a resource started here. */
+  /** Whether the DC could order a start here: the node has quorum, and its controller runs. */
   private static boolean takesOrders(SupervisorState state) {
     return state.watchdog().quorate()
         && state
@@ -143,7 +143,7 @@ final class WatchdogRules {
             .isPresent();
   }
 
-  /** Whether the executor's report is overdue. A closed or unstarted executor starts nothing. */
+  /** Whether the executor's report is overdue while it could be starting a resource. */
   private static boolean executorIsSilent(SupervisorState state) {
     NodeWatchdog watchdog = state.watchdog();
     return !watchdog.load().settled()
@@ -159,8 +159,9 @@ final class WatchdogRules {
   }
 
   /**
-   * Whether the role is an executor whose last answer can spare the node a reset. The wait ends
-   * when the executor counts as silent. Spec: {@code SupervisorNode!AwaitsClosing}.
+   * Whether the role is the executor, and must be closed before it stops. Its final report can
+   * spare the node a reset, unless it falls silent first. Spec: {@code
+   * SupervisorNode!AwaitsClosing}.
    */
   static boolean awaitsClosing(SupervisorState state, SupervisedRole role) {
     NodeWatchdog watchdog = state.watchdog();
@@ -170,7 +171,10 @@ final class WatchdogRules {
         && !watchdog.holding();
   }
 
-  /** Closes the executor once the controller is down, which would report refusals or reopen it. */
+  /**
+   * Makes the executor refuse orders, but only once the controller is down. A running controller
+   * would report those refusals, or make the executor take orders again.
+   */
   static ImmutableList<SupervisorEffect> close(SupervisorState state) {
     return state.role(SupervisorMachine.CONTROLLER).stream()
             .allMatch(role -> role.phase() == RolePhase.DOWN)
@@ -178,7 +182,7 @@ final class WatchdogRules {
         : ImmutableList.of();
   }
 
-  /** A node on its way down counts as holding resources if it has no executor to close. */
+  /** While the node stops, it counts as holding resources if no executor runs to report them. */
   static SupervisorState doubtedIfLost(SupervisorState state) {
     boolean lost =
         state.role(SupervisorMachine.EXECUTOR).stream()
@@ -186,14 +190,14 @@ final class WatchdogRules {
     return lost && isUnsettled(state.watchdog()) ? state.with(state.watchdog().inDoubt()) : state;
   }
 
-  /** Whether the device is armed, and disarming it depends on the executor's last answer. */
+  /** Whether the watchdog is armed, and may be disarmed only after the executor's final report. */
   private static boolean isUnsettled(NodeWatchdog watchdog) {
     return watchdog.device() != Device.STOPPED
         && !watchdog.load().settled()
         && !watchdog.lease().revoked();
   }
 
-  /** Ends the supervisor after all its processes. Spec: {@code WatchdogNode!Stopped}. */
+  /** Ends the supervisor, and disarms the watchdog if safe. Spec: {@code WatchdogNode!Stopped}. */
   static Step<SupervisorState, SupervisorEffect> end(SupervisorState state, Ending why) {
     SupervisorState ended = state.withPhase(NodePhase.ENDED);
     NodeWatchdog watchdog = state.watchdog();
