@@ -173,7 +173,10 @@ public final class SpecCheck {
     return NodeNumbering.recognisable(ImmutableSortedSet.copyOf(values.nodes()));
   }
 
-  /** Each step is checked alone, so nodes and devices may be renumbered between steps. */
+  /**
+   * Builds the form for one step. Node and device numbers may differ from those of the previous
+   * step, which is harmless because each step is checked alone.
+   */
   private Optional<TraceValidator.Form<?, ?, ?>> form(Protocol protocol, Trace.TracedStep step) {
     NodeNumbering names = names();
     Optional<? extends Binding<?, ?, ?>> binding =

@@ -12,7 +12,6 @@ import io.systole.kernel.Step;
  */
 public interface Binding<S, E, F> {
 
-  /** Converts a state into the specification's record. */
   Tla state(S state);
 
   /** Converts an event into a record whose {@code type} is the action's name. */

@@ -17,6 +17,6 @@ public interface CibContents {
   /** Returns the kind of a requested change. */
   Tla kind(CibChange change);
 
-  /** Returns the result of a change, as far as it is known when a client requests it. */
+  /** Returns the configuration that a change will produce, as far as known at its request. */
   Tla makes(CibChange change, long request);
 }

@@ -34,7 +34,12 @@ public final class DigestCibBinding implements Binding<CibState, CibEvent, CibEf
   private final CibBinding binding;
   private final Judge judge;
 
-  /** Both functions return a configuration's digest, given a CIB or the digest of a CIB. */
+  /**
+   * Creates a binding that takes each change's result from the step.
+   *
+   * @param ofCib gives the digest of a CIB's configuration
+   * @param ofDigest gives the same from the digest of the whole CIB
+   */
   public DigestCibBinding(
       NodeNumbering names, Function<Cib, String> ofCib, Function<Digest, String> ofDigest) {
     this(
@@ -44,7 +49,7 @@ public final class DigestCibBinding implements Binding<CibState, CibEvent, CibEf
         (change, pre, step) -> new Outcome(kind(change, pre, step), step.state().copy().cib()));
   }
 
-  /** For replicas with complete CIBs: {@code judge} computes each change's result itself. */
+  /** Creates a binding for complete CIBs, in which {@code judge} computes each change's result. */
   public DigestCibBinding(
       NodeNumbering names,
       Function<Cib, String> ofCib,

@@ -61,7 +61,6 @@ public record ElectionBinding(NodeNumbering names)
     };
   }
 
-  /** Converts a vote into a message of the specification. */
   public Tla vote(Vote vote) {
     return Tla.record("round", round(vote.round()), "seen", names.epoch(vote.seen()));
   }

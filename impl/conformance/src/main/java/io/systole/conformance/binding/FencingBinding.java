@@ -248,7 +248,10 @@ public record FencingBinding(FencingValues values)
     };
   }
 
-  /** The specification has no clock, so an agent is late if it took time and is not retried. */
+  /**
+   * The specification has no clock, only a flag {@code late} for an agent's result. The flag is set
+   * if the agent has taken any time and is not run again.
+   */
   @Override
   public Tla event(FencingState pre, FencingEvent event, Step<FencingState, FencingEffect> step) {
     if (event instanceof FencingEvent.AgentFinished ended) {

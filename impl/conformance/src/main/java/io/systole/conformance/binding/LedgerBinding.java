@@ -64,7 +64,8 @@ public record LedgerBinding(
             node -> Tla.of(NodeName.key(node.value())),
             key -> ordered.indexOf(key) + 1,
             limits ->
-                // "perNode" distinguishes limits that differ only for other nodes.
+                // The specification gets the limit of one node. "perNode" has the limits of all
+                // nodes, so that a change for another node still changes the value.
                 places(
                         sites.stream()
                             .findFirst()

@@ -20,7 +20,10 @@ import java.util.stream.IntStream;
  */
 public record NodeNumbering(ImmutableList<NodeName> nodes, long first) {
 
-  /** A first node number above all counters, and below the limit of {@code LargeNumbers}. */
+  /**
+   * The first node's number in {@code recognisable}. It is greater than any counter in a trace, but
+   * too small for {@code LargeNumbers} to replace it.
+   */
   private static final long RECOGNISABLE = 987_654_001;
 
   private static final Pattern NUMBER = Pattern.compile("\\b\\d{9}\\b");

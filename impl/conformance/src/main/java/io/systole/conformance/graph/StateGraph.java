@@ -130,7 +130,6 @@ public final class StateGraph {
     return labels;
   }
 
-  /** Whether the label of any edge matches the predicate. */
   public boolean hasLabel(Predicate<Label> kind) {
     return labels.stream().anyMatch(kind);
   }
@@ -207,7 +206,6 @@ public final class StateGraph {
     return new LinkedHashMap<>(changes);
   }
 
-  /** A variable's values in two states. */
   public record Change(String before, String after) {}
 
   private int labelNumber(Label label) {

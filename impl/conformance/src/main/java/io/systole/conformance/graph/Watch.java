@@ -4,7 +4,6 @@ package io.systole.conformance.graph;
 @FunctionalInterface
 public interface Watch {
 
-  /** Never ends the exploration. */
   Watch NONE = (graph, state) -> true;
 
   /** Whether to continue exploring. Called after all edges of {@code state} were added. */

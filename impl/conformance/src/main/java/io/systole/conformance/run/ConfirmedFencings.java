@@ -19,10 +19,13 @@ final class ConfirmedFencings implements Check {
     /** The fencing targets of the controller's current step, by transition and action. */
     final Map<TraceValue, String> targets = new HashMap<>();
 
-    /** Targets from earlier steps. A remote node without resources is done within one step. */
+    /**
+     * The fencing targets of earlier steps. Kept apart, because an empty remote node needs no
+     * fencer: its fencing action ends in the step in which it begins.
+     */
     final Map<TraceValue, String> awaited = new HashMap<>();
 
-    /** The targets that a transition counted as fenced. The controller's next line checks them. */
+    /** The nodes whose fencing action has succeeded, until the controller's step is read. */
     final Map<String, TracePosition> done = new TreeMap<>();
 
     final Set<TraceValue> requests = new HashSet<>();

@@ -14,8 +14,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Checks that the traced machines of a controller (its parts) receive the controller's messages and
- * views unchanged, and that the controller has their messages and states.
+ * Checks the routing between a controller and its traced machines (its parts). Each part must
+ * receive messages and views unchanged. The controller must send each part's messages, and its
+ * state must contain each part's state.
  */
 final class ControllerRoutingCheck implements Check {
   private static final ImmutableSet<String> PARTS =
@@ -98,7 +99,7 @@ final class ControllerRoutingCheck implements Check {
           Optional.of(TraceValue.of("sender", sender, "vote", message.at("vote")));
       case "MessageDelivered" ->
           Optional.of(TraceValue.of("sender", sender, "message", message.at("message")));
-      // When a daemon times out, the controller stands aside and creates a view itself.
+      // After a daemon's timeout, the controller leaves its groups and makes up a view.
       case "ViewChanged" ->
           Optional.of(whole.args().only("view")).filter(_ -> !whole.action().equals("TimerFired"));
       case "CibTold" -> Optional.of(whole.args().only("held"));

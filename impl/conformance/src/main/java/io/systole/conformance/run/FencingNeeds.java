@@ -39,7 +39,7 @@ final class FencingNeeds {
     return cib.at("configuration", name).stream();
   }
 
-  /** The id of a bundle's resource begins with the id of the bundle. */
+  /** Whether {@code top} defines the resource. A bundle defines all ids that begin with its id. */
   private static boolean defines(Element top, String resource) {
     return (top.is("bundle") && resource.startsWith(top.id()))
         || top.descendants().anyMatch(part -> part.id().equals(resource));

@@ -17,7 +17,7 @@ final class FencingResults implements Check {
   /** The line in which an operation has ended, by fencer and operation. */
   private final Map<List<Object>, TracePosition> ended = new HashMap<>();
 
-  /** The problems already reported, by fencer and operation: a wrong record stays in the state. */
+  /** The fencers and operations already reported. Each later step would repeat the problem. */
   private final Set<List<Object>> reported = new HashSet<>();
 
   private record Decision(TracePosition place, String node, TraceValue result) {}
@@ -45,7 +45,10 @@ final class FencingResults implements Check {
     }
   }
 
-  /** Ignores {@code LOST}, which peers presume until they receive the originator's decision. */
+  /**
+   * Compares a fencing's result with the first one seen. Skips {@code LOST}, which is only a peer's
+   * guess until the originator's decision arrives.
+   */
   private void compare(TraceLine line, TraceValue record) {
     TraceValue status = record.at("conclusion", "status");
     if (!status.isThere() || status.is("LOST")) {

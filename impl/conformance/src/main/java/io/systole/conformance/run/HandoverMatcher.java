@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Compares the values that the roles of a node send to each other. The values have no IDs, and the
- * sender's trace may end early or lack a process. So a value that no trace shows as sent is a
- * problem in only two cases.
+ * Checks that each value that a role receives was sent by another role of its node. Values have no
+ * IDs, and the sender's trace may end early or lack a process. So a received value that is in no
+ * sender's trace is a problem in only two cases:
  *
- * <p>Either the value replaces the sender's next value about the same subject, which never arrives.
- * Or it arrives between two values from one sending process, which a connection keeps in order.
+ * <p>It arrives in place of the sender's next value about the same subject, which never arrives.
+ *
+ * <p>It arrives between two values of one sending process. A connection keeps values in order, so
+ * that process's trace would have to show it.
  */
 final class HandoverMatcher {
   private final Findings findings;
@@ -24,7 +26,7 @@ final class HandoverMatcher {
   private final Set<Fact> sentByManyProcesses = new HashSet<>();
   private final Set<Fact> notAwaited = new HashSet<>();
 
-  /** For each value, the index of the value that followed its last sending in {@code bySubject}. */
+  /** For each value, the size of its list in {@code bySubject} when the value was last sent. */
   private final Map<Fact, Integer> successors = new HashMap<>();
 
   private final Set<Subject> withGaps = new HashSet<>();
@@ -45,15 +47,21 @@ final class HandoverMatcher {
 
   record Fact(Subject subject, TraceValue value) {}
 
-  /** How a received value is judged. */
+  /** How strictly a received value is compared with the sent values. */
   enum Weight {
-    /** The value must have been sent. It is never delayed or repeated, so it marks a time. */
+    /**
+     * Like {@code CHECKED}. The value is also never delayed or repeated, so it shows how far the
+     * sender's trace had come.
+     */
     IN_ORDER,
-    /** The value must have been sent. */
+    /** A value that is missing from the sender's trace is suspect. */
     CHECKED,
-    /** The value must have been sent, but earlier values of its subject went to another process. */
+    /**
+     * Checked only for its arrival between two sent values, because earlier values of its subject
+     * went to another process.
+     */
     ENCLOSED,
-    /** The value may come from a shell, which writes no trace. */
+    /** The value is not checked: it may come from a daemon's shell, which writes no trace. */
     UNCHECKED
   }
 
@@ -114,7 +122,8 @@ final class HandoverMatcher {
       }
       List<Sent> all = bySubject.getOrDefault(subject, List.of());
       int index = next.getOrDefault(subject, withGaps.contains(subject) ? all.size() : 0);
-      // The sender's trace may have ended, so later values of the subject prove nothing.
+      // This value is in no trace. Perhaps the sender's trace has ended, so do not compare the
+      // subject's later values either.
       next.put(subject, all.size());
       if (value.weight() != Weight.UNCHECKED
           && value.weight() != Weight.ENCLOSED

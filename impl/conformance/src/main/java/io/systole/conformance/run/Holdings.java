@@ -19,7 +19,7 @@ final class Holdings {
   private final Map<Stay, ImmutableList<Holding>> carried = new HashMap<>();
   private final Map<Holding, End> ends = new HashMap<>();
 
-  /** The holdings that outlasted a probe or a failed stop or demotion, by the order's key. */
+  /** By order key, the holdings that a probe has confirmed, or a stop or demotion failed to end. */
   private final SetMultimap<TraceValue, Holding> survivors = HashMultimap.create();
 
   /** The period during which a node obeys one epoch. */
@@ -35,7 +35,7 @@ final class Holdings {
   private static final class Executor {
     final Map<Holding.Role, Holding> held = new LinkedHashMap<>();
 
-    /** The holdings that a running call may end, by the key of the call's order. */
+    /** The holdings that a running agent may end (by a stop, for example), by its order's key. */
     final Map<TraceValue, List<Holding>> ending = new HashMap<>();
 
     TraceValue epoch = TraceValue.of();
@@ -128,7 +128,7 @@ final class Holdings {
     return Optional.ofNullable(byKey.get(key));
   }
 
-  /** The holdings that a node had when it began to obey an epoch. */
+  /** The holdings that the stay's node already had when it began to obey the stay's epoch. */
   ImmutableList<Holding> carriedInto(Stay stay) {
     return carried.getOrDefault(stay, ImmutableList.of());
   }

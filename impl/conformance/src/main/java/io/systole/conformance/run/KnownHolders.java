@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Tracks the resources that nodes still hold, as far as one controller knows. A node is dropped
- * when the controller may have missed its fencing or an order to it, until it joins an epoch.
+ * Tracks which resources each node still holds, as far as one controller knows. If the controller
+ * may have missed a node's fencing or an order to that node, the node is not tracked until it joins
+ * an epoch again.
  */
 final class KnownHolders {
   private static final int PROMISE = 1;
@@ -23,7 +24,7 @@ final class KnownHolders {
   /** The nodes that were fenced or ordered to shut down since they last entered the view. */
   private final Set<String> cleared = new HashSet<>();
 
-  /** The confirmations seen. A repeated confirmation of an epoch, or order, is ignored. */
+  /** The join confirmations and order keys seen so far, so that repetitions are ignored. */
   private final Set<Holdings.Stay> stays = new HashSet<>();
 
   private final Set<TraceValue> keys = new HashSet<>();
@@ -31,7 +32,7 @@ final class KnownHolders {
   private boolean hasFencer;
   private TraceValue plannedCib = TraceValue.of();
 
-  /** A node, the last epoch that it has joined, and its holdings. */
+  /** A tracked node: the last epoch that it has joined, and the resources that it holds. */
   private record Member(TraceValue epoch, List<Holding> held) {}
 
   KnownHolders(String self, Holdings holdings, Findings findings) {
@@ -40,7 +41,10 @@ final class KnownHolders {
     this.findings = findings;
   }
 
-  /** A new node may know of a fencing or stop in another partition, so absent nodes are dropped. */
+  /**
+   * Handles a view. If a node has arrived, only the nodes in both views stay tracked: the new node
+   * may know that another one was fenced or has stopped a resource.
+   */
   void view(List<String> nodes) {
     List<String> newcomers = nodes.stream().filter(node -> !view.contains(node)).toList();
     if (!newcomers.isEmpty()) {
@@ -66,11 +70,14 @@ final class KnownHolders {
     members.remove(node);
   }
 
-  /** A node confirms an epoch after its executor adopts it, and before the epoch's first order. */
+  /**
+   * Handles a join message. A node is tracked from its confirmation on, which comes after its
+   * executor has adopted the epoch and before the epoch's first order.
+   */
   void join(String sender, TraceValue message) {
     TraceValue epoch = message.at("epoch");
     if (epoch.isThere() && !epoch.at("coordinator").is(self)) {
-      // Another node is the DC, and may fence the nodes of earlier epochs.
+      // Another node is the DC, and may fence nodes that have not joined its epoch. Forget them.
       members.values().removeIf(member -> !member.epoch().equals(epoch));
     }
     if (message.type().equals("JoinConfirm")) {
@@ -119,14 +126,17 @@ final class KnownHolders {
           .filter(held -> stands(held, member.epoch(), epoch))
           .forEach(rivals::add);
     }
-    // An administrator may have lowered the limit, so the greatest limit counts.
+    // An administrator may have lowered promoted-max since, so use the greatest known value.
     long limit = rivals.stream().mapToLong(Holding::limit).reduce(begun.limit(), Math::max);
     if (!rivals.isEmpty() && rivals.size() >= limit) {
       findings.broken(PROMISE, begun.place(), text(begun, rivals.getFirst(), limit, order));
     }
   }
 
-  /** Whether the holding still counts: no DC can have seen it end unless this controller has. */
+  /**
+   * Whether the holding still forbids a start or promotion elsewhere. It does not if the DC of
+   * {@code epoch} may know of an end that this controller has not seen.
+   */
   private boolean stands(Holding held, TraceValue joined, TraceValue epoch) {
     var end = holdings.endOf(held).filter(one -> one.epoch().equals(joined));
     if (view.contains(held.node()) && joined.equals(epoch)) {

@@ -14,7 +14,7 @@ final class MessageDeliveryCheck implements Check {
   /** The {@link Sends} effects. Each has the same content as the receiver's event. */
   private static final ImmutableSet<String> SENDS = ImmutableSet.of("Multicast", "AnnounceEpoch");
 
-  /** The machines with their own messaging group. Those inside a controller have no group. */
+  /** The machines that exchange messages through the engine. A controller's parts do not. */
   private static final ImmutableSet<String> MACHINES =
       ImmutableSet.of("Controller", "Cib", "Fencing", "Attributes");
 
@@ -24,7 +24,7 @@ final class MessageDeliveryCheck implements Check {
   private final Set<String> machinesWithIds = new HashSet<>();
   private final List<Copy> withoutId = new ArrayList<>();
 
-  /** Includes the machine, because two roles of a node may share an incarnation and so an ID. */
+  /** Identifies a message. Two roles of a node may use the same ID, so the machine is included. */
   private record Id(String machine, String text) {}
 
   private record Copy(TracePosition place, TraceLine.Life life, TraceValue content) {}

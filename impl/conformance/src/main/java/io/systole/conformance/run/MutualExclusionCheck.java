@@ -67,7 +67,7 @@ final class MutualExclusionCheck implements Check {
 
   private void order(TraceLine line, Map<String, Holding> resources) {
     TraceValue order = line.args().at("order");
-    // A DC that has lost its disk may open an epoch again, under another UUID.
+    // Add the DC's UUID: after losing its disk, a DC may use an epoch number a second time.
     TraceValue epoch =
         TraceValue.of("epoch", line.args().at("epoch"), "dc", order.at("key", "uuid"));
     resources.replaceAll((resource, old) ->

@@ -35,7 +35,7 @@ final class PassedValues implements Check {
     }
   }
 
-  /** An order without the parameter that the controller adds for remote nodes. */
+  /** An order without the last call id, which the controller adds for remote nodes. */
   private static TraceValue order(TraceValue order) {
     TraceValue operation = Orders.ofXml(order.at("operation"));
     return TraceValue.of(
@@ -44,7 +44,10 @@ final class PassedValues implements Check {
         "parameters", operation.at("parameters").without(OperationOrder.LAST_REMOTE_CALL));
   }
 
-  /** Does not compare parameters: a call may use those with which its resource was started. */
+  /**
+   * Compares an order with the agent call that it causes. Parameters are left out, because the call
+   * may use the older ones with which the resource was started.
+   */
   private void ran(TraceLine line, TraceValue call) {
     TraceValue order = line.args().at("order");
     if (call.at("order", "key").equals(order.at("key")) && !call.at("again").isTrue()) {

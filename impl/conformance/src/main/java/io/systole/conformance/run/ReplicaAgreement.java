@@ -30,7 +30,7 @@ final class ReplicaAgreement implements Check {
   /** The newest configuration that was acknowledged in each term. */
   private final NavigableMap<Epoch, Copy> acknowledged = new TreeMap<>();
 
-  /** The rounds in which a configuration was set aside, which the promise allows. */
+  /** The rounds that have set a configuration aside. Promise 3 allows losing its changes. */
   private final NavigableSet<Epoch> conflicts = new TreeSet<>();
 
   private record Copy(TracePosition place, String node, CibVersion version, String digest) {}
@@ -52,7 +52,8 @@ final class ReplicaAgreement implements Check {
     if (version.isEmpty() || epoch.isEmpty()) {
       return; // the check of the step reports the shape
     }
-    // Compare per view: without quorum, an unstored epoch may be reopened in another view.
+    // Compare only within one view. Without quorum an epoch may not get stored, so another view may
+    // use the same epoch again.
     agree(
         "CIB " + version.get() + " in epoch " + epoch.get(),
         line.state().at("view", "id").toString(),

@@ -90,7 +90,10 @@ final class RoleHandovers implements Check {
     }
   }
 
-  /** Records local results only. Remote executors have no trace; notifications name no node. */
+  /**
+   * Records a result of this node's own executor. Skips the results of remote nodes, which write no
+   * trace, and of notifications, which name no node.
+   */
   private void executed(TraceLine line) {
     TraceValue args = line.args();
     Optional<Element> resource = args.at("result").xml();
@@ -101,7 +104,7 @@ final class RoleHandovers implements Check {
               "resource", resource.get().id(),
               "rc", args.at("rc"),
               "rc-code", entry.get().attribute("rc-code", ""));
-      // If another process sent the order, the order's earlier results went to that process.
+      // An earlier controller process may have sent the order, and received its first results.
       boolean own = orders.contains(List.of(line.life(), args.at("key")));
       ledger.received(
           line, result(line, args.at("key"), result), own ? Weight.IN_ORDER : Weight.ENCLOSED);
@@ -127,7 +130,8 @@ final class RoleHandovers implements Check {
     if (line.action().equals("SynchroniseOrdered")) {
       ledger.received(line, round(line, args), Weight.CHECKED);
     } else if (change.at("epoch").isThere()) {
-      // Only a DC's change has an epoch. The last edit may be the CIB manager's signature.
+      // Only the DC's changes have an epoch. Skip the last edit: the CIB manager may have added it
+      // as its signature.
       List<TraceValue> edits = change.at("edits").items();
       edits.stream()
           .limit(Math.max(1, edits.size() - 1))
@@ -139,7 +143,7 @@ final class RoleHandovers implements Check {
     TraceValue order = line.args().at("order");
     if (line.action().equals("Ordered")) {
       Fact fact = order(line, line.args().at("epoch"), order, Orders.ofRecord(order));
-      // Any client of the socket can send an order. A refused order has no effect.
+      // Skip refused orders: they have no effect, and any client of the socket can send one.
       Weight weight = line.isTaken() ? Weight.IN_ORDER : Weight.UNCHECKED;
       ledger.received(line, fact, weight);
     }
@@ -161,7 +165,8 @@ final class RoleHandovers implements Check {
     }
     for (TraceValue effect : line.effects("ReplyToClient")) {
       TraceValue record = effect.at("record");
-      // Only the DC's own fencer counts: a peer answers a node's request to fence itself.
+      // Record only the answers of the DC's own fencer. A peer's fencer also answers when the DC
+      // asks for its own fencing.
       if (record.at("client").is("controller")
           && record.at("asOf", "coordinator").is(line.node())) {
         ledger.sent(line, fenced(line, "answer", record));
@@ -169,7 +174,7 @@ final class RoleHandovers implements Check {
     }
     line.effects("NotifySubscribers")
         .forEach(effect -> ledger.sent(line, fenced(line, "report", effect.at("record"))));
-    // A fencer also reports the fencing of its own node when a peer's history contains it.
+    // If a peer's history shows that this node was fenced, the fencer may report that too.
     line.args().at("message", "records").items().stream()
         .filter(record -> record.at("aim", "target").is(line.node()))
         .filter(record -> record.at("conclusion", "status").is("SUCCEEDED"))
@@ -181,7 +186,7 @@ final class RoleHandovers implements Check {
     Set<TraceValue> heldBack = changes.isEmpty() ? Set.of() : heldBack(line);
     for (TraceValue change : changes) {
       Fact fact = attribute(line, change.at("key"), change.at("text"));
-      // A subscriber is not sent the deletions that precede its subscription.
+      // A deletion may never arrive: the controller may have subscribed only afterwards.
       if (heldBack.contains(change.at("key")) || !change.at("text").isThere()) {
         ledger.perhapsSent(line, fact);
       } else {
@@ -219,7 +224,10 @@ final class RoleHandovers implements Check {
     return new Subject(line.node(), CONTROLLER, "edit", digest).is(NOTHING);
   }
 
-  /** The subject includes target and action: the fencer may decline some requests of an epoch. */
+  /**
+   * A fencing request. Target and action are part of its subject, because the fencer may decline
+   * some of an epoch's requests.
+   */
   private static Fact request(TraceValue epoch, TraceValue fence) {
     return new Subject(
             epoch.at("coordinator").text(),
@@ -229,7 +237,7 @@ final class RoleHandovers implements Check {
         .is(fence.only("timeout"));
   }
 
-  /** The subject is the digest, because a version may recur with different content. */
+  /** A CIB, identified by its digest: one version number may recur with different content. */
   private static Fact cib(TraceLine line, TraceValue cib) {
     String digest = Iterables.get(Splitter.on(' ').split(cib.text()), 1, "");
     return new Subject(line.node(), "Cib", "CIB", digest).is(cib);

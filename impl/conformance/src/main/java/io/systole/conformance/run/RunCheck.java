@@ -50,7 +50,7 @@ public final class RunCheck {
     return findings.byFile();
   }
 
-  /** Drops the single steps from other runs with which the suite's example traces end. */
+  /** Drops the end of an example trace of the suite: those steps are taken from other runs. */
   private static List<String> ofRun(List<String> lines) throws JsonException {
     if (lines.isEmpty()) {
       return lines;

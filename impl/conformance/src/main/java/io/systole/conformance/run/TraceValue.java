@@ -112,7 +112,7 @@ record TraceValue(Json json) {
     try {
       return Optional.of(Xml.parse(text()));
     } catch (XmlException _) {
-      // The caller compares the missing element with the other side, and reports that.
+      // Treat invalid XML as missing. The caller reports it as a difference from the sent value.
       return Optional.empty();
     }
   }

@@ -82,7 +82,6 @@ public sealed interface Tla extends Comparable<Tla> {
       return pairs;
     }
 
-    /** The value of a record's field. */
     public Tla get(String name) {
       Tla value = pairs.get(new Text(name));
       if (value == null) {
@@ -98,7 +97,6 @@ public sealed interface Tla extends Comparable<Tla> {
       return new Function(ImmutableSortedMap.copyOfSorted(changed));
     }
 
-    /** Whether a record has a field. */
     public boolean has(String name) {
       return pairs.containsKey(new Text(name));
     }

@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A JVM for one specification. TLC keeps static state, names its state folders by the second and
- * unpacks its standard modules into the folder for temporary files, so each run has all of that for
- * itself.
+ * A separate JVM, with its own temporary folder, for one run of TLC. Runs can share neither: TLC
+ * keeps static state, names its state folders by the current second, and unpacks its standard
+ * modules into the temporary folder.
  */
 final class Fork implements AutoCloseable {
 
@@ -35,11 +35,11 @@ final class Fork implements AutoCloseable {
   /**
    * The settings of a run.
    *
-   * @param main a class
-   * @param folder where it runs
-   * @param libraries where TLC looks for modules besides
-   * @param heapMegabytes that it may use
-   * @param brief whether it ends before the optimising compiler would pay
+   * @param main the main class
+   * @param folder the working directory
+   * @param libraries further folders in which TLC looks for modules
+   * @param heapMegabytes the JVM's maximum heap
+   * @param brief whether the run is too short to gain from the optimising compiler
    */
   record Order(
       Class<?> main,
@@ -85,7 +85,7 @@ final class Fork implements AutoCloseable {
     return new Fork(temporary, process);
   }
 
-  /** Stands for the run's own folder among its arguments. */
+  /** A placeholder in a run's arguments, which is replaced by the run's temporary folder. */
   static final String METADIR = "@folder@";
 
   Process process() {
@@ -96,12 +96,11 @@ final class Fork implements AutoCloseable {
     return folder;
   }
 
-  /** Returns the standard error of the run. */
   String errors() throws IOException {
     return Files.readString(folder.resolve("stderr"));
   }
 
-  /** Ends the run, if it has not ended, and takes its folder away. */
+  /** Kills the process if it still runs, and deletes its temporary folder. */
   @Override
   public void close() throws IOException {
     process.destroyForcibly();

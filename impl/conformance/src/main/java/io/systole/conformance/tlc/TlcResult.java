@@ -23,7 +23,6 @@ public record TlcResult(
     int depth,
     ImmutableList<String> output) {
 
-  /** The verdicts of TLC. */
   public enum Verdict {
     HOLDS,
     VIOLATES,
@@ -76,7 +75,7 @@ public record TlcResult(
     return text.isEmpty() ? 0 : Long.parseLong(text.replace(",", ""));
   }
 
-  /** The end of the output, for a message of error. */
+  /** The last lines of TLC's output, for an error message. */
   public String tail() {
     return String.join("\n", output.subList(Math.max(0, output.size() - SHOWN), output.size()));
   }

@@ -26,14 +26,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A specification in TLA+ with a model of it, as something that Java can ask: does it hold, what is
- * its graph, what is the value of an operator. Everything that TLC is like, its static state, its
- * folders and its classes, stays behind this class: each question runs in a JVM of its own.
+ * Runs TLC on a TLA+ specification and its model: checks the properties, builds the state graph, or
+ * evaluates operators. Each run has its own JVM, so callers need not deal with TLC's static state,
+ * folders and classes.
  *
- * @param folder of the module; TLC looks for other modules there first
+ * @param folder the root module's folder; TLC looks for other modules there first
  * @param module the root module's name
- * @param model the configuration's file name, without its ending
- * @param libraries where else TLC looks for modules
+ * @param model the configuration's file name, without its extension
+ * @param libraries further folders in which TLC looks for modules
  */
 public record TlcSpec(Path folder, String module, String model, ImmutableList<Path> libraries) {
 
@@ -49,7 +49,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return check(checking(workers));
   }
 
-  /** The same with one thread. It takes about half the time if the search ends within seconds. */
+  /** Like {@code check}, with one thread. About twice as fast if the search takes only seconds. */
   public TlcResult checkBriefly() throws TlcException {
     return check(checking(1).asBrief());
   }
@@ -76,12 +76,12 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
   }
 
   /**
-   * The result of walking a model.
+   * The result of exploring a model.
    *
    * @param graph all states and all edges, each with its action's name and parameters
-   * @param steps how many steps there are, those of one label between the same states counted each
-   * @param violated the invariants and properties of steps that do not hold
-   * @param values of the operators that were asked for, in each state, by their names
+   * @param steps the number of steps, including duplicates that the graph has as one edge
+   * @param violated the invariants and action properties that do not hold
+   * @param values by the name of each requested operator, its value in each state
    */
   public record Walk(
       StateGraph graph,
@@ -89,24 +89,24 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
       ImmutableSortedSet<String> violated,
       ImmutableListMultimap<String, Tla> values) {}
 
-  /** Walks the whole model, and looks at what it claims on the way. */
+  /** Explores all states of the model, and checks its invariants and action properties. */
   public Walk walk() throws TlcException {
     return walk(Watch.NONE);
   }
 
   /**
-   * Walks the model as far as it is watched.
+   * Explores the model until {@code watch} ends the exploration.
    *
-   * @throws TlcException if a step is not defined, with the action
+   * @throws TlcException if an action is undefined in some state; the message names the action
    */
   public Walk walk(Watch watch) throws TlcException {
     return walk(watch, ImmutableList.of());
   }
 
   /**
-   * Walks the whole model.
+   * Explores the whole model, and evaluates operators in each state.
    *
-   * @param operators of the root module, without parameters, whose values are wanted
+   * @param operators the names of operators of the root module that have no parameters
    */
   public Walk walkAndTell(ImmutableList<String> operators) throws TlcException {
     return walk(Watch.NONE, operators);
@@ -123,9 +123,9 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
   }
 
   /**
-   * Returns the whole walk, cached in a file so that TLC runs only once.
+   * Explores the whole model, and caches the result so that TLC runs only once.
    *
-   * @param file where it is, or is put
+   * @param file the cache; it is created if it does not exist
    */
   public Walk walkKeptIn(Path file) throws TlcException {
     try {
@@ -172,7 +172,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     }
   }
 
-  /** Nothing if the lines end too early. */
+  /** Parses the worker's output into a graph; empty if the output is truncated. */
   private Optional<Walk> readGraph(BufferedReader lines, Watch watch)
       throws IOException, TlcException {
     List<Label> labels = new ArrayList<>();
@@ -227,7 +227,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return new Label(parts[1], ImmutableSortedMap.copyOfSorted(arguments));
   }
 
-  /** The worker numbers states as they come, as the graph does. */
+  /** Parses a line of edges. Its state numbers fit the graph: both count in order of discovery. */
   private static List<StateGraph.Edge> edges(String[] parts, List<Label> labels) {
     List<StateGraph.Edge> edges = new ArrayList<>();
     for (int i = 2; i < parts.length; i += 2) {
@@ -250,7 +250,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     }
   }
 
-  /** Evaluates operators of the root module, in one JVM for as many questions as one likes. */
+  /** Evaluates operators of the root module. One JVM serves all calls until it is closed. */
   public static final class Evaluator implements AutoCloseable {
 
     private final TlcSpec spec;

@@ -18,7 +18,7 @@ import tlc2.value.impl.Value;
 import tlc2.value.impl.ValueVec;
 import util.UniqueString;
 
-/** TLC's values and ours. */
+/** Converts between TLC's values and {@code Tla} values. */
 final class TlcValues {
 
   private TlcValues() {}

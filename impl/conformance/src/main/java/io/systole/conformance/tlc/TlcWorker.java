@@ -51,8 +51,8 @@ final class TlcWorker {
   }
 
   /**
-   * Arguments: {@code graph} or {@code eval}, the folder, the module, the model; and of a graph the
-   * operators whose values in each state are wanted.
+   * The arguments are the mode ({@code graph} or {@code eval}), the folder, the module and the
+   * model. In the mode {@code graph}, further arguments name operators to evaluate in each state.
    */
   public static void main(String[] arguments) throws IOException {
     PrintStream out =
@@ -119,8 +119,7 @@ final class TlcWorker {
     out.println(".\t" + steps);
   }
 
-  // The model's properties are checked once: each state when it is found, each step when it is
-  // taken
+  // Checks of the model's properties. Each state and each step is checked once, when it is found.
 
   private void begins(TLCState state) {
     for (int i = 0; i < tool.getImpliedInits().length; i++) {
@@ -232,7 +231,7 @@ final class TlcWorker {
     }
   }
 
-  /** An operator may be undefined for what is asked; that is an answer and not our failure. */
+  /** Evaluates an operator. If it is undefined for the arguments, returns the error as text. */
   private String answer(ImmutableList<String> question) {
     try {
       OpDefNode operator = operator(question.get(0));

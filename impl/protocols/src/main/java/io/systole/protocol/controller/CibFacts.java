@@ -138,7 +138,7 @@ public final class CibFacts {
     return upToDate().map(round -> new StatusEvent.AttributesDue(round.members(), ids()));
   }
 
-  /** The DC's round, but only once the CIB has all of the DC's edits and can be compared. */
+  /** The DC's round; empty until this node's CIB has all edits that the DC has made. */
   private Optional<DcRound> upToDate() {
     return state
         .dc()
@@ -176,7 +176,10 @@ public final class CibFacts {
     return new PlannerEvent.ResultRead(new ResultReader(status).read(result), resultFacts());
   }
 
-  /** The failures in the CIB. Empty until the attributes show which ones were counted. */
+  /**
+   * The event with the failures in the CIB. Empty until the node attributes have arrived, since
+   * they show which failures are already counted.
+   */
   public Optional<PlannerEvent> failuresFound() {
     return state
         .dc()
@@ -297,8 +300,8 @@ public final class CibFacts {
   }
 
   /**
-   * The limits for admitting orders. The scheduler trusts the history of a node that is shown as
-   * online without a controller, so the limits record whether such a node exists.
+   * The limits for admitting orders. They also record whether the CIB still shows a missing
+   * controller as online, because the scheduler trusts the history of that controller's node.
    */
   public ActionLimits limits() {
     return status
@@ -316,10 +319,14 @@ public final class CibFacts {
     return new LedgerEvent.FencingOrdered(node, down && !facts.dcRound().isFencing(node));
   }
 
-  /** The event that sends a recorded entry's order. Only the running plan has unsent orders. */
+  /**
+   * The event that sends the order of a ledger entry. The order's action is always in the running
+   * plan, because dropping a plan withdraws its unsent orders.
+   */
   public OrdersEvent.OrderRecorded orderRecorded(LedgerEntry intent) {
     DcRound round = facts.dcRound();
-    // Members of an earlier release report no places, and confirm no order.
+    // Have a migration confirmed only if all members can do so. A member of an earlier release
+    // can't; it is recognised by not having reported its operation limit.
     boolean witnessed =
         intent.call().is(Task.MIGRATE_TO)
             && status.capacity().reported().keySet().containsAll(round.members());

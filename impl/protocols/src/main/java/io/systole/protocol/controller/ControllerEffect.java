@@ -69,9 +69,9 @@ public sealed interface ControllerEffect {
   record AskScheduler(long number, Element cib) implements ControllerEffect {}
 
   /**
-   * Have this node's executor run an {@code <rsc_op>} of the graph. A repetition with the same key
-   * counts as the same order. The operation {@code delete} makes the executor forget the resource;
-   * its answer is {@link ControllerEvent.ResourceForgotten}.
+   * Have this node's executor run an {@code <rsc_op>} of the graph. The executor treats two orders
+   * with the same key as one. The operation {@code delete} makes it forget the resource, and is
+   * answered by {@link ControllerEvent.ResourceForgotten}.
    *
    * @param operation the {@code <rsc_op>}, with the key as its {@code transition-key}
    */
@@ -117,7 +117,6 @@ public sealed interface ControllerEffect {
   record Fence(Epoch epoch, NodeName target, String action, Duration timeout, Duration delay)
       implements ControllerEffect {
 
-    /** A fencing without a delay. */
     public Fence(Epoch epoch, NodeName target, String action, Duration timeout) {
       this(epoch, target, action, timeout, Duration.ZERO);
     }

@@ -22,13 +22,10 @@ import java.util.Optional;
 /** The inputs of a node's controller. */
 public sealed interface ControllerEvent {
 
-  /** An event from this node's CIB manager. */
   sealed interface OfCib extends ControllerEvent {}
 
-  /** An event from this node's executor. */
   sealed interface OfExecutor extends ControllerEvent {}
 
-  /** An event from this node's fencer. */
   sealed interface OfFencer extends ControllerEvent {}
 
   // From the engine.
@@ -137,7 +134,7 @@ public sealed interface ControllerEvent {
   /** The executor has refused an order. */
   record ExecuteRefused(TransitionKey key, String reason) implements OfExecutor {}
 
-  /** The executor does not know the order, and accepts no more orders of its transition. */
+  /** The executor has not run the order: it accepts no new orders from that transition any more. */
   record OrderOutdated(TransitionKey key) implements OfExecutor {}
 
   /** The executor has cancelled the recurring operation that the order names. */
@@ -167,7 +164,7 @@ public sealed interface ControllerEvent {
       long nowSeconds)
       implements OfFencer {
 
-    /** A result whose time does not matter. */
+    /** Creates the event with a dummy time, for callers that do not need {@code nowSeconds}. */
     public FenceEnded(
         Epoch epoch, NodeName target, String action, boolean succeeded, String reason) {
       this(epoch, target, action, succeeded, reason, 1);
@@ -241,6 +238,6 @@ public sealed interface ControllerEvent {
   /** An administrator has confirmed that the node is off. Its {@link FencingHeard} follows. */
   record ConfirmedOff(NodeName node) implements OfFencer {}
 
-  /** The notices that this node's replica has for the status have changed. */
+  /** This node's replica has new notices for the cluster status, such as changes that wait. */
   record NoticesChanged(ReplicaNotices notices) implements OfCib {}
 }

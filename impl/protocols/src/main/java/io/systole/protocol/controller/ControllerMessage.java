@@ -28,7 +28,6 @@ public sealed interface ControllerMessage {
   record JoinSaid(JoinMessage message, Optional<VoteReport> report, Optional<Keepers> keepers)
       implements ControllerMessage {
 
-    /** A message without votes. */
     public JoinSaid(JoinMessage message) {
       this(message, Optional.empty(), Optional.empty());
     }

@@ -43,7 +43,8 @@ final class EventRoutes {
         to.join.send(new JoinEvent.RoundRefused(refused));
       }
       case ControllerEvent.MemberSilent(NodeName member) -> {
-        // Start an election, or a round on the DC. Either fences the member unless it answers.
+        // If the silent member is the DC, call an election. If this node is the DC, repeat the
+        // round. In both cases the member is fenced unless it answers.
         to.election.sendIfAny(now ->
             now.state()
                 .join()
@@ -105,7 +106,7 @@ final class EventRoutes {
       case CIB -> {
         to.proposals.sendWith(facts -> new ProposalsEvent.CibLost(facts.seen()));
         to.join.send(new JoinEvent.CibLost());
-        // Fail a pending synchronisation. In any other stage of the round, the join refuses this.
+        // If the round waits for the replicas, it fails. In any other stage the event is refused.
         to.join.sendIfAny(facts -> facts.round().map(JoinEvent.SynchroniseFailed::new));
       }
       case SCHEDULER -> to.planner.send(new PlannerEvent.SchedulerLost());

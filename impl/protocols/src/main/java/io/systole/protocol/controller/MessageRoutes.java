@@ -70,7 +70,7 @@ final class MessageRoutes {
     ControllerState before = to.state();
     JoinEvent event = new JoinEvent.MessageDelivered(sender, message);
     if (message instanceof JoinMessage.JoinRequest request) {
-      // The report comes first, because the last join request makes the DC count the votes.
+      // Pass on the sender's votes first: the last join request makes the DC count all votes.
       to.leadership.send(new LeadershipEvent.ReportReceived(sender, said.report()));
       if (before.join().round().isPresent() && before.nodes().bars(sender)) {
         event = new JoinEvent.RequestDeclined(sender, request, Admission.REASON);

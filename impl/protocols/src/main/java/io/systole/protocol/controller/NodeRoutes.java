@@ -110,7 +110,8 @@ final class NodeRoutes {
       case NodesEffect.RetryPlan(String reason) ->
           to.planner.send(new PlannerEvent.RetryDue(reason));
       case NodesEffect.EndFencing(NodeName target, FencingTask task, boolean succeeded) -> {
-        // An earlier DC's fencing of a remote node ends the action, but no claim.
+        // If an earlier DC has requested a remote node's fencing, the node's claims remain although
+        // the action succeeds. Plan again then.
         if (succeeded && task.fences() && to.state().ledger().hasClaimsOn(target)) {
           OrderRoutes.ofLedger(to, new LedgerEffect.ReportOpenClaim());
         }
@@ -131,7 +132,10 @@ final class NodeRoutes {
     }
   }
 
-  /** The node's ledger entries end first, so that the fencing also ends the claims they leave. */
+  /**
+   * Records a fencing. The status gets it first and ends the node's ledger entries. Ending an entry
+   * can create a claim, and the ledger's event then ends that claim too.
+   */
   private static void recordFencing(Router to, NodesEffect.Recording change, NodeName node) {
     to.status.sendWith(facts -> new StatusEvent.PeerChanged(change, facts.cib().ids()));
     to.ledger.send(new LedgerEvent.FencingConfirmed(node));

@@ -44,8 +44,8 @@ final class Observations {
     // 4. Open the ledger, admit orders, and end a plan that can't go on. The scheduler is asked
     // only with an open ledger and without a running plan.
     ofPlan(to);
-    // 5. A DC that is starved by changing attributes asks the scheduler now. After step 6 the DC
-    // would have to wait for each further copy of the attributes.
+    // 5. If attributes change so often that no plan could start (the DC is starved), ask the
+    // scheduler now. Step 6 would make the DC wait for yet another write of the attributes.
     ask(to, /* early= */ true);
     // 6. Copy the attributes into the CIB. Steps 6 and 7 wait until the CIB has all earlier edits,
     // so only one of them writes. The attributes go first, because plans depend on them.
@@ -69,14 +69,14 @@ final class Observations {
   }
 
   /**
-   * Releases the result of an early fencing once the plan has sent its first orders. The result
-   * leads to a new plan, which would withdraw the orders that are not sent.
+   * Passes on an early fencing's result once the plan has sent its first orders. Passed on sooner,
+   * it would cause a new plan, which would withdraw those orders.
    */
   private static void ofEarlyFencing(Router to, ControllerState before, ControllerState now) {
     if (now.nodes().early().target().isEmpty()) {
       return;
     }
-    // If this event has sent the first orders, the result does not wait for later orders.
+    // Admit orders, unless this event has sent some: the fencing's result waits for no more.
     if (before.ledger().writes().unsent().isEmpty()) {
       dispatch(to);
     }
@@ -91,7 +91,7 @@ final class Observations {
         : planner.rests(state.readiness());
   }
 
-  /** Follows the round. The election gets the epoch last, as the leadership may open a new one. */
+  /** Shows the machines the round. The election comes last: a new epoch may be opened before. */
   private static void ofRound(Router to) {
     to.nodes.sendIfAny(Observations::termEnded);
     to.nodes.sendWith(facts ->
@@ -138,7 +138,7 @@ final class Observations {
   }
 
   /**
-   * Lets the leadership decide again on a round whose term is provisional. This may open an epoch.
+   * Decides again whether the round may begin a term. If the answer changes, a new round begins.
    */
   static void reviewTerm(Router to) {
     to.leadership.sendIfAny(facts ->

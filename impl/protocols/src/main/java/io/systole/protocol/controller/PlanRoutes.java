@@ -82,7 +82,8 @@ final class PlanRoutes {
   private static void openLedger(Router to) {
     to.status.sendWith(facts -> new StatusEvent.LedgerWanted(facts.dcRound().members()));
     to.ledger.sendWith(facts -> facts.cib().claims().inheritance(allowed(facts)));
-    // Confirm fencings before entries end: a migration may have reached the node after its fencing.
+    // Confirm fencings before inherited entries end. Otherwise a fencing would end the claim of a
+    // migration that has reached the node only afterwards.
     to.then(facts ->
         facts.cib().claims().returned(facts.state().nodes().tracker().fencings()).stream()
             .filter(facts.state().ledger()::hasClaimsOn)

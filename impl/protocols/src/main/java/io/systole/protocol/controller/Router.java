@@ -74,7 +74,6 @@ final class Router {
   private final ImmutableList.Builder<ControllerEffect> effects = ImmutableList.builder();
   private Optional<Refusal> refusal = Optional.empty();
 
-  /** Lets a machine take a step. */
   interface Delivery {
     <S, E, F> Step<S, F> step(Machine<S, E, F> machine, S state, E event);
   }
@@ -147,7 +146,6 @@ final class Router {
     added.add(() -> entry.accept(facts()));
   }
 
-  /** Passes an effect to the shell. */
   void emit(ControllerEffect effect) {
     added.add(() -> effects.add(effect));
   }
@@ -209,7 +207,7 @@ final class Router {
     return all -> all.forEach(effect -> added.add(() -> route.accept(this, effect)));
   }
 
-  /** Routes effects first in, first out: actions freed by an immediate end must not overtake. */
+  /** Routes a transition's effects in order, so no action overtakes one that was ready earlier. */
   private void inTurn(List<TransitionEffect> more) {
     boolean idle = actions.isEmpty();
     actions.addAll(more);

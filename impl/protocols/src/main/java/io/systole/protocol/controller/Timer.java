@@ -12,7 +12,6 @@ import io.systole.protocol.nodes.Service;
  */
 public record Timer(Kind kind, String subject) implements Comparable<Timer> {
 
-  /** The purposes of timers. */
   public enum Kind {
     /** How long nodes that start together wait for each other before they elect a DC. */
     DEADTIME,
@@ -40,7 +39,10 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     RETURN_LIMIT,
     /** How long the DC waits after a failed fencing before it tries again. */
     FENCING_RETRY,
-    /** A leaving node's wait for its vote handover; on others, the pause after a failed write. */
+    /**
+     * How long a leaving node waits for its vote handover. On other nodes, the pause before a
+     * failed write of the votes is repeated.
+     */
     HANDOVER,
     /** How long refused edits wait before they are proposed again. */
     PROPOSAL_RETRY,

@@ -16,13 +16,13 @@ final class TimerDurations {
   /** The longest pause before a later fencing attempt, or before the restart of a device. */
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
 
-  /** Longer than the restart of a daemon. */
+  /** How long a daemon may be away or silent. It exceeds the time that a restart takes. */
   private static final Duration DAEMON_LIMIT = Duration.ofSeconds(10);
 
-  /** Longer than the two writes of a round on a slow disk. */
+  /** The wait for the replicas in a round. It allows for two writes to a slow disk. */
   private static final Duration SYNCHRONISATION_LIMIT = Duration.ofSeconds(90);
 
-  /** Longer than the supervisor needs by default to replace a process that hangs. */
+  /** The minimum wait for a silent controller: by default, a hung process is replaced sooner. */
   private static final Duration LEAST_ANSWER_LIMIT = Duration.ofSeconds(45);
 
   /** The shortest time after which an executor is asked about an operation. */
@@ -34,7 +34,7 @@ final class TimerDurations {
   private static final Duration LAST_CALL = Duration.ofSeconds(5);
   private static final Duration DISK_GRACE = Duration.ofSeconds(20);
 
-  /** The most times that consecutive failures double a pause. */
+  /** How often consecutive failures may double the pause before a retry. */
   private static final int MAX_DOUBLINGS = 10;
 
   private TimerDurations() {}
@@ -79,7 +79,7 @@ final class TimerDurations {
     return Comparators.max(timeout.plus(clusterDelay), LEAST_DEADLINE);
   }
 
-  /** The wait for a silent controller: as for a missing controller, but with a minimum. */
+  /** The wait for a silent controller: {@code controller-return-timeout}, with a lower bound. */
   private static Duration forAnswer(OptionValues options) {
     return Comparators.max(
         options.duration(ClusterOption.CONTROLLER_RETURN_TIMEOUT), LEAST_ANSWER_LIMIT);

@@ -11,7 +11,6 @@ import java.util.TreeMap;
 /** Converts votes to and from XML, for messages and for the disk. */
 public final class VotesCodec {
 
-  /** The name of the XML element that holds the votes. */
   public static final String VOTES = "votes";
 
   private VotesCodec() {}

@@ -21,13 +21,11 @@ public final class Leadership
   private final NodeName self;
   private final NodeList initial;
 
-  /** Creates the machine with the list of nodes that was read when the controller started. */
   public Leadership(NodeName self, NodeList initial) {
     this.self = self;
     this.initial = initial;
   }
 
-  /** The current list of the cluster's nodes. */
   public NodeList nodes(LeadershipState state) {
     return state.listed().orElse(initial);
   }
@@ -58,14 +56,14 @@ public final class Leadership
           draft.refuse(LeadershipRefusal.TIMER_OVER);
         }
       }
-      // A disk may fail after its replica's promise. The round would wait forever for that copy.
+      // A disk may fail after its replica has agreed to the round. Do not wait forever for it.
       case LeadershipEvent.SynchronisationObserved(Epoch round, RoundFacts roundFacts) -> {
         if (lacksDisks(state, roundFacts)) {
           draft.emit(new LeadershipEffect.FailRound(round));
         }
       }
       case LeadershipEvent.RoundObserved round -> review(draft, round);
-      // A new round answers the clients whose changes wait for a disk, and refuses new changes.
+      // Repeat the round without a term: waiting changes get an answer, and new ones are refused.
       case LeadershipEvent.DiskGracePassed(Epoch round, RoundFacts roundFacts) -> {
         if (lacksDisks(state, roundFacts)) {
           draft.emit(new LeadershipEffect.RepeatRound(round));
@@ -139,7 +137,7 @@ public final class Leadership
             chosen.round(), chosen.source(), chosen.replicas(), decision));
   }
 
-  /** Repeats a round with a provisional decision on its term, if the decision now differs. */
+  /** Repeats the round if its decision on a term was provisional and would now be different. */
   private void review(
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.RoundObserved round) {
     LeadershipState state = draft.state();
@@ -148,7 +146,8 @@ public final class Leadership
     }
     TermDecision decided = state.decided().orElseThrow().decision();
     TermDecision now = decision(state, round.roundFacts());
-    // Compare the members: one that drops out of each round would cause endless rounds.
+    // If there is still no term, repeat only a round that all members have completed. A member that
+    // drops out of each round would otherwise cause endless rounds.
     boolean outdated =
         now.leads()
             ? !decided.leads() || !now.basis().equals(decided.basis())
@@ -176,8 +175,8 @@ public final class Leadership
   }
 
   /**
-   * Lets nodes leave one per round while others stay, because votes move only in a round of a bare
-   * majority. Each departure ends the transition, and the next one lets the next node leave.
+   * Lets a node leave. While any node stays, only one leaves per round, because votes move only in
+   * a round of a bare majority. Each departure causes a new plan, which lets the next one leave.
    */
   private void letGo(
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.ShutdownPlanned planned) {

@@ -24,7 +24,6 @@ public sealed interface LeadershipEvent {
   record NodesListed(NodeList list, ImmutableSortedSet<NodeName> present)
       implements LeadershipEvent {}
 
-  /** An administrator has confirmed that a node is off. */
   record ConfirmedOff(NodeName node, Optional<View> view) implements LeadershipEvent {}
 
   /** This node's replica has stored another term. */
@@ -41,7 +40,7 @@ public sealed interface LeadershipEvent {
       Epoch round, NodeName source, ViewId replicas, boolean connected, RoundFacts roundFacts)
       implements LeadershipEvent {}
 
-  /** The replicas of this view have not stored the CIB of a round. */
+  /** A round has failed to copy its CIB to the replicas, whose view is {@code replicas}. */
   record SynchroniseFailed(Optional<ViewId> replicas) implements LeadershipEvent {}
 
   /**
@@ -65,7 +64,6 @@ public sealed interface LeadershipEvent {
   /** In a complete round, configuration changes have waited long enough for a failed disk. */
   record DiskGracePassed(Epoch round, RoundFacts roundFacts) implements LeadershipEvent {}
 
-  /** The DC wants to edit the configuration. */
   record ConfigurationWanted(ImmutableList<CibEdit> edits, RoundFacts roundFacts)
       implements LeadershipEvent {}
 

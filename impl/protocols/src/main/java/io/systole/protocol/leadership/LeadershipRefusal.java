@@ -4,11 +4,10 @@ import io.systole.kernel.Refusal;
 
 /** Why {@link Leadership} did not act on an event. */
 public enum LeadershipRefusal implements Refusal {
-  /** The list of nodes has not changed. */
   SAME_NODES,
   /** The node is a member, or does not belong to the cluster. */
   NOT_ABSENT,
-  /** The replicas have answered meanwhile. */
+  /** The timer has fired after the round had stopped waiting for the replicas. */
   TIMER_OVER,
   /** The round has begun no term, so the configuration can't be changed. */
   NO_TERM,

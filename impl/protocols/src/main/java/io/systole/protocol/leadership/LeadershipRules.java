@@ -71,13 +71,13 @@ final class LeadershipRules {
         .map(TermDecision::of);
   }
 
-  /** Whether all present nodes report votes (older versions don't), or a vote has moved. */
+  /** Whether to count votes: all present nodes report them, or some vote is not with its owner. */
   private boolean countsVotes() {
     return state.ledger().hasReportsOf(roundFacts.present())
         || state.ledger().known().anyAway(rules.all());
   }
 
-  /** Decides by counting nodes. A replica without a controller counts unless its node is down. */
+  /** Decides by counting nodes. A node without a controller still counts, unless it is down. */
   private Optional<TermDecision> byNodes() {
     Optional<TermDecision> majority = byReplicas();
     if (roundFacts.present().isEmpty()
@@ -100,7 +100,7 @@ final class LeadershipRules {
     if (WriteQuorum.needed(view) >= rules.majority()) {
       return Optional.of(TermDecision.OF_QUORUM);
     }
-    // Lowered expected votes must not lower the number of copies.
+    // Even if expected votes were lowered, a majority of all nodes must store each change.
     return Optional.of(TermDecision.of(new Keepers(view.nodes(), rules.majority())))
         .filter(_ -> rules.isMajority(withReplica()));
   }
@@ -114,7 +114,7 @@ final class LeadershipRules {
     return left < view.nodes().size() && left < WriteQuorum.needed(view);
   }
 
-  /** The nodes whose replica runs, or is worth waiting for. */
+  /** The view's nodes, except those without a controller whose replica is known to be gone. */
   private Set<NodeName> withReplica() {
     return Sets.filter(
         view.nodes(),
@@ -124,7 +124,8 @@ final class LeadershipRules {
   }
 
   /**
-   * Whether the replica is gone. It may outlive its controller, so only a failed round shows it.
+   * Whether the node's replica is gone. A missing controller is not proof enough, so a round must
+   * also have failed in the current view of the replicas.
    */
   private boolean hasGivenUp(NodeName node) {
     RoundFacts.Peers peers = roundFacts.peers();

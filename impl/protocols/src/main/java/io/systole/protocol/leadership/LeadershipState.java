@@ -56,7 +56,7 @@ public record LeadershipState(
     return decided.flatMap(last -> last.decision().obstacle());
   }
 
-  /** Whether a fencing, a confirmation or an option can change the decision on this round. */
+  /** Whether a fencing, a confirmation or an option can still change this round's term decision. */
   public boolean isProvisional(Epoch round) {
     return decided
         .filter(last -> last.round().equals(round) && last.decision().isProvisional())

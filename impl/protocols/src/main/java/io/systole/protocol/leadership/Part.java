@@ -25,13 +25,13 @@ public record Part(
   public enum Fact {
     /** The partition has quorum, or ignores the loss of quorum. */
     RUNS_RESOURCES,
-    /** The partition holds at least half of the votes, including those of its own members. */
+    /** The partition holds at least half of the votes, among them each member's own vote. */
     HALF_OF_THE_VOTES,
     /** The partition is configured to run, although it cannot prove that it has all changes. */
     MINORITY,
     /** An administrator has given the partition quorum by lowering the expected votes. */
     LOWERED_QUORUM,
-    /** All members were in the DC's last term of a majority, and in each view since. */
+    /** Each member took part in the DC's last majority term, and has been in every view since. */
     IN_STEP,
     /** Each absent node is fenced, is confirmed off, or has shut down cleanly. */
     ALL_DOWN,
@@ -77,13 +77,19 @@ public record Part(
     return facts.contains(fact);
   }
 
-  /** Whether the last term's survivors are all here. Any later majority includes one of them. */
+  /**
+   * Whether the last term had this basis, and all its nodes are in this partition. No later term
+   * can then exist elsewhere: any majority would include one of them.
+   */
   private boolean continues(Basis basis) {
     return last.filter(term -> term.basis() == basis && nodes.containsAll(term.nodes()))
         .isPresent();
   }
 
-  /** Whether this half has won by fencing. The other half can't take changes without fencing. */
+  /**
+   * Whether this partition is half of the cluster and has fenced the other half. That half can't
+   * have accepted changes without fencing this one.
+   */
   private boolean isFencingHalf() {
     return has(Fact.HALF_OF_THE_VOTES)
         && has(Fact.IN_STEP)

@@ -24,7 +24,7 @@ final class PartitionFacts {
   }
 
   Part part() {
-    // Until a round has ended in this view, another member may have stored a newer term.
+    // Trust this replica's last term only if no other member can have stored a newer one.
     boolean newest = roundFacts.present().size() == 1 || roundFacts.synchronised();
     return Part.of(roundFacts.present(), memory.last().filter(_ -> newest), this::holds);
   }
@@ -55,9 +55,8 @@ final class PartitionFacts {
   }
 
   /**
-   * Whether this is a minority that is configured to run. In a plain cluster, the engines of
-   * stopped nodes can keep a minority quorate by accident, and those nodes may start again without
-   * it.
+   * Whether the partition is a minority that is configured to run. Quorum alone does not show that:
+   * the engines of stopped nodes can supply it, and those nodes may later start on their own.
    */
   private boolean isMinority() {
     return rules.holdTheirOwn(votes, roundFacts.present())

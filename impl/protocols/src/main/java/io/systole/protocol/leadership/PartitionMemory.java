@@ -12,9 +12,9 @@ import java.util.Set;
  *
  * <p>Spec: the variable {@code node} of {@code Survivors}.
  *
- * @param companions the members of the last term of a majority that were in each view since
+ * @param companions the nodes of the last majority term that have been in every view since
  * @param confirmedOff nodes that an administrator has confirmed off since a node last arrived
- * @param last the survivors of the term of this node's replica
+ * @param last the survivors that began this replica's term, if it had no majority
  */
 public record PartitionMemory(
     ImmutableSortedSet<NodeName> companions,

@@ -20,7 +20,6 @@ public record TermDecision(Optional<Keepers> keepers, Optional<TermObstacle> obs
     return new TermDecision(Optional.of(keepers), Optional.empty());
   }
 
-  /** The round begins no term. */
   public static TermDecision none(TermObstacle obstacle) {
     return new TermDecision(Optional.empty(), Optional.of(obstacle));
   }
@@ -34,7 +33,7 @@ public record TermDecision(Optional<Keepers> keepers, Optional<TermObstacle> obs
     return keepers.flatMap(Keepers::basis);
   }
 
-  /** Whether both decisions refuse a term, but differ in which changes may wait for a term. */
+  /** Whether neither decision begins a term, and their obstacles await different events. */
   boolean holdsOtherChangesThan(TermDecision other) {
     return obstacle.isPresent()
         && other.obstacle.filter(known -> known.awaits() != obstacle.get().awaits()).isPresent();

@@ -32,7 +32,7 @@ final class VoteHandover {
     return nodes.handsOver() || ledger.known().anyAway(rules.all());
   }
 
-  /** Adds an entry for this node's vote, which shows the peers that this node counts votes. */
+  /** Lists this node's own vote, even if it never moved. Peers then know that it counts votes. */
   void enter(Draft<LeadershipState, LeadershipEffect> draft) {
     VoteState ledger = draft.state().ledger();
     if (takesPart(ledger) || !ledger.known().equals(Votes.NONE)) {
@@ -64,13 +64,13 @@ final class VoteHandover {
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.Acknowledged round) {
     LeadershipState state = draft.state();
     Optional<Keepers> keepers = round.keepers();
-    // A DC that has the votes of all members names keepers for each term that it begins.
+    // If all members report votes, an acknowledgement without keepers means there is no term.
     boolean term = keepers.isPresent() || !state.ledger().hasReportsOf(round.members());
     if (keepers.isPresent() || (term && rules.isMajority(round.members()))) {
       draft.set(state.with(state.part().inStepWith(round.members())));
     }
     boolean allTookPart = term && round.members().containsAll(rules.all());
-    // In a two-node cluster both nodes store each change, also under a DC that counts no votes.
+    // With two nodes both store each change, even if an older DC names no keepers.
     Optional<ImmutableSortedSet<NodeName>> unanimous =
         keepers
             .filter(Keepers::isUnanimous)
@@ -112,8 +112,8 @@ final class VoteHandover {
   }
 
   /**
-   * The nodes that may receive the votes. When a cluster of more than two nodes stops, each keeps
-   * its vote, so that any majority can start again. In a two-node cluster that would gain nothing.
+   * The nodes that may receive this node's votes. Leaving nodes get none, so that after a full stop
+   * any majority can start again. With two nodes that would gain nothing, so they do get them.
    */
   private ImmutableSortedSet<NodeName> rest(
       VoteState ledger, VoteState.Term term, LeadershipEvent.LeaveOrdered ordered) {
@@ -127,7 +127,7 @@ final class VoteHandover {
         term.keepers(), node -> !node.equals(self) && !gone.contains(node));
   }
 
-  /** The term in which votes may move, while this node has taken part in no later round. */
+  /** The term in which votes may move; empty once this node has joined a later round. */
   private static Optional<VoteState.Term> term(VoteState ledger, Optional<Epoch> offer) {
     return ledger
         .term()
@@ -135,7 +135,7 @@ final class VoteHandover {
         .filter(_ -> ledger.storage().kept().isPresent());
   }
 
-  /** Returns votes to their owners, and stores changes. Spec: {@code Handover!Returns}. */
+  /** Gives votes back to their owners, and stores the votes. Spec: {@code Handover!Returns}. */
   void settle(Draft<LeadershipState, LeadershipEffect> draft, Optional<Epoch> offer) {
     VoteState before = draft.state().ledger();
     VoteState ledger =
@@ -167,7 +167,7 @@ final class VoteHandover {
     }
   }
 
-  /** Handles a failed write. The votes that were to move are still not counted. */
+  /** Handles a failed write of the votes: leaves without a handover, or retries after a pause. */
   static void notStored(Draft<LeadershipState, LeadershipEffect> draft) {
     draft.emit(
         draft.state().ledger().leaving()

@@ -35,8 +35,8 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * The votes after {@code self} has left. The node keeps its votes if the remaining nodes do not
-   * need them, so that a later majority can form without the remaining nodes.
+   * The votes after {@code self} has left. If {@code rest} already holds a majority, the node keeps
+   * its votes, so that it can later form a majority with other nodes.
    *
    * @param rest the nodes that stay, each with every acknowledged change
    */
@@ -66,8 +66,8 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * Whether {@code nodes} hold at least half of the votes, so that a fencing can decide. Their own
-   * votes must be included: with such a vote, the other nodes may have accepted changes alone.
+   * Whether {@code nodes} hold at least half of the votes, so that a fencing can decide. They must
+   * hold their own votes too, or the other nodes may have used one to accept changes alone.
    */
   public boolean isHalf(Votes votes, Set<NodeName> nodes) {
     return holdTheirOwn(votes, nodes) && 2 * votes.heldBy(nodes, all).size() >= all.size();

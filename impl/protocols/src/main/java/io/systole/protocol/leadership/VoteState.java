@@ -46,7 +46,7 @@ public record VoteState(
    */
   public record Term(Epoch epoch, ImmutableSortedSet<NodeName> keepers, boolean counted) {}
 
-  /** The ledger of a controller that has just started. */
+  /** The state of a controller that has just started. */
   static VoteState of(Optional<Votes> stored) {
     return new VoteState(
         stored.orElse(Votes.NONE),

@@ -47,7 +47,6 @@ public record Votes(ImmutableSortedMap<NodeName, Entry> entries) {
         Sets.filter(all, owner -> holders.contains(holder(owner, all))));
   }
 
-  /** Whether any vote is not with its owner. */
   boolean anyAway(Set<NodeName> all) {
     return all.stream().anyMatch(owner -> !holder(owner, all).equals(owner));
   }
@@ -60,12 +59,11 @@ public record Votes(ImmutableSortedMap<NodeName, Entry> entries) {
     return new Votes(ImmutableSortedMap.copyOfSorted(merged));
   }
 
-  /** The votes after the vote of {@code owner} has moved to the node {@code to}. */
   Votes moved(NodeName owner, NodeName to) {
     return merged(new Votes(ImmutableSortedMap.of(owner, new Entry(of(owner).moves() + 1, to))));
   }
 
-  /** These votes with an entry for {@code self}, whose holder is a node of the cluster. */
+  /** Adds an entry for {@code self}. If a removed node holds that vote, the vote returns. */
   Votes including(NodeName self, Set<NodeName> all) {
     return of(self).holder().equals(holder(self, all))
         ? merged(new Votes(ImmutableSortedMap.of(self, of(self))))

@@ -8,10 +8,10 @@ import io.systole.kernel.SortedCollections;
 import java.util.Set;
 
 /**
- * Decides which nodes the DC leaves out of a round. If a node joins during its fencing, the fencing
- * does not count, but the device still resets the node, which then needs another fencing. Once that
- * has happened, the node joins only after the end of each later fencing. Any other node joins at
- * once, since that is the quickest recovery when a device is broken.
+ * Decides which nodes the DC leaves out of a round. If a node joins while it is being fenced, the
+ * fencing does not count. But the device still resets the node, so it needs another fencing. To
+ * break this cycle, such a node may from then on join only after its fencing has ended. Other nodes
+ * join at once, since that is the quickest recovery when a device is broken.
  *
  * <p>Spec: {@code NodesNode}, and {@code Admission} for an unbounded number of faults.
  *
@@ -51,7 +51,7 @@ public record Admission(
     return rest;
   }
 
-  /** Spec: {@code Admission!Succeeded}, for a success that does not count. */
+  /** Notes that the target joined during its fencing. Spec: {@code Admission!Succeeded}. */
   Admission overtakenBy(NodeName target) {
     return withOvertaken(SortedCollections.with(overtaken, target));
   }
@@ -63,7 +63,7 @@ public record Admission(
             overtaken, node -> peers.contains(node) && awaited.containsKey(node)));
   }
 
-  /** Spec: {@code Admission!Released}. */
+  /** Whether a barred node awaits no fencing any more. Spec: {@code Admission!Released}. */
   boolean anyReleased() {
     return !awaited.keySet().containsAll(barred);
   }

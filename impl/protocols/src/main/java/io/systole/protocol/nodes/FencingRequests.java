@@ -64,7 +64,7 @@ final class FencingRequests {
       FencingTask task,
       FencingContext situation) {
     NodesState state = draft.state();
-    // For a barred node, a valid fencing request is already pending.
+    // A node is barred only while a request to fence it is pending, so it needs no second one.
     if (!situation.fencer() || state.bars(target)) {
       return;
     }
@@ -83,7 +83,10 @@ final class FencingRequests {
             task.delay()));
   }
 
-  /** Considers an early fencing, once per round. The term may end only after the election. */
+  /**
+   * Requests an early fencing if it is certain to be needed; decided once per round. The replica
+   * may report the end of its term only after the election.
+   */
   void termEnded(Draft<NodesState, NodesEffect> draft, NodesEvent.TermEnded ended) {
     Epoch round = ended.round();
     if (draft.state().early().isOf(round)) {
@@ -104,7 +107,7 @@ final class FencingRequests {
     });
   }
 
-  /** Whether this CIB is the newest: it was in the last round's term, and no node has arrived. */
+  /** Whether this node's CIB is the newest: the last round began its term, and no node is new. */
   private static boolean isCertain(NodeTracker tracker, NodesEvent.TermEnded ended, NodeName lost) {
     long last = ended.round().number() - 1;
     Predicate<NodeName> wasMember = node -> tracker.lastMember().getOrDefault(node, -1L) == last;
@@ -120,7 +123,7 @@ final class FencingRequests {
             .isPresent();
   }
 
-  /** The fencer knows of another fencing of the node, so the decision is left to the plan. */
+  /** The fencer has declined an early fencing. Requests it again only if a plan contains it. */
   void declined(Draft<NodesState, NodesEffect> draft, NodesEvent.EarlyFencingDeclined declined) {
     NodeName target = declined.target();
     draft.set(draft.state().withAdmission(old -> old.answered(target, declined.epoch().number())));

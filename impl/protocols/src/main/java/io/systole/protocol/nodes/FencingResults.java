@@ -81,13 +81,13 @@ final class FencingResults {
     NodesState state = draft.state();
     NodeName target = fenced.target();
     Optional<FencingTask> task = fencingOf(state, target);
-    // A late second report must not mark a remote node that is connected again.
+    // Await the request's answer: a late duplicate could mark a reconnected remote node.
     boolean requested = task.isPresent() || state.early().isAgainst(target) || fenced.remote();
     if ((fenced.own() && requested) || state.isDown(target)) {
       draft.refuse(NodesRefusal.ALREADY_AWAITED);
       return;
     }
-    // A result without an epoch counts for the current epoch, unless the target is in the view.
+    // If the request's epoch is unknown, assume the current one, unless the target is back.
     Optional<Long> asOf =
         fenced
             .asOf()
@@ -111,8 +111,8 @@ final class FencingResults {
   }
 
   /**
-   * Admits a barred node by an election. The fencing may just have reset the node, which must not
-   * count as a member then. An election ends only with the node's vote, or in a view without it.
+   * Calls an election once a barred node's fencing has ended. A mere new round could count a node
+   * that was just reset as a member; an election needs its vote, or a view without it.
    */
   static void admitReleased(Draft<NodesState, NodesEffect> draft) {
     NodesState state = draft.state();
@@ -122,7 +122,7 @@ final class FencingResults {
     }
   }
 
-  /** Records a fencing in memory too: the next round often begins before the CIB has the edits. */
+  /** Records a fencing in the CIB and in memory: the next round may begin before it is written. */
   private static void record(
       Draft<NodesState, NodesEffect> draft, NodeName node, long asOf, boolean remote) {
     if (remote) {
@@ -137,7 +137,10 @@ final class FencingResults {
     }
   }
 
-  /** A remote node returns without a new epoch, so only the requesting DC records its fencing. */
+  /**
+   * Records a remote node's fencing, but only in the round that requested it. The node returns
+   * without a new epoch, so a later DC could not know whether the fencing is outdated.
+   */
   static void remoteFenced(Draft<NodesState, NodesEffect> draft, NodeName node, long asOf) {
     NodesState state = draft.state();
     if (state.dcRound().filter(dcRound -> dcRound.epoch().number() == asOf).isPresent()) {
@@ -175,7 +178,7 @@ final class FencingResults {
     return state.dcRound().flatMap(dcRound -> dcRound.task(target, /* fences= */ true));
   }
 
-  /** The fencing task that a result answers, if this DC has requested it in its current round. */
+  /** The task for which this DC requested the ended fencing; empty if an earlier round did. */
   private static Optional<FencingTask> ownTask(NodesState state, NodesEvent.FenceEnded ended) {
     return state
         .dcRound()

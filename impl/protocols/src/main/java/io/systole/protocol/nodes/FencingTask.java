@@ -19,7 +19,6 @@ public record FencingTask(
     Duration delay,
     ImmutableSortedMap<String, String> digests) {
 
-  /** Whether the task is a fencing, not an unfencing. */
   public boolean fences() {
     return fences(action);
   }

@@ -8,9 +8,9 @@ import io.systole.kernel.SortedCollections;
 import java.util.Set;
 
 /**
- * Holds back nodes that were fenced several times in a short while or in a row, because the cause
- * would recur as soon as they run a resource. A held node joins and votes, but is in standby until
- * an administrator releases it. The scheduler still uses the node as the last choice.
+ * Puts a node in standby after several fencings in a short while or in a row, because the cause
+ * would recur as soon as it runs a resource. The node still joins and votes, and the scheduler uses
+ * it as a last resort. The standby lasts until an administrator releases the node.
  */
 final class FlappingNodes {
 
@@ -24,7 +24,7 @@ final class FlappingNodes {
     draft.set(draft.state().with(tracker.withRecent(recent)));
   }
 
-  /** Forgets the members' counts, so only the first round after a fencing holds a node back. */
+  /** Forgets the fencing counts of nodes that have joined, so a count causes only one standby. */
   static NodeTracker present(NodeTracker tracker, Set<NodeName> members) {
     return tracker.withRecent(
         ImmutableSortedMap.copyOfSorted(
@@ -42,8 +42,9 @@ final class FlappingNodes {
   }
 
   /**
-   * Whether a node has returned from far too many fencings without a stable controller. The node
-   * can't be put in standby, and each return interrupts the recovery on the other nodes.
+   * Whether to switch the node off instead of rebooting it. That is so after far too many fencings
+   * if its controller is still missing: it can't be put in standby, and each return interrupts the
+   * recovery on the other nodes.
    */
   static boolean mustStayOff(NodeTracker tracker, NodeName node, FencingContext situation) {
     long limit = situation.policy().holdLimit();

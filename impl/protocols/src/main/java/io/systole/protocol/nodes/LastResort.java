@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides whether the voters of a stalled election fence the members that do not vote. No scheduler
- * runs without a DC, so only the settings that forbid every fencing count.
+ * Decides whether the voters of a stalled election fence the members that do not vote. Without a DC
+ * no scheduler can decide, so only settings that forbid all fencing are respected.
  *
  * <p>Spec: {@code LastResort}.
  *

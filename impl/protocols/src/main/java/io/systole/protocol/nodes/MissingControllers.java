@@ -20,7 +20,7 @@ final class MissingControllers {
     this.self = self;
   }
 
-  /** Starts the timers with the view, since a round may not complete without a known member. */
+  /** Starts the timers at once: while a known member is missing, a round may never complete. */
   void viewChanged(Draft<NodesState, NodesEffect> draft, NodesEvent.ViewChanged changed) {
     update(draft, changed.view(), changed.expected(), changed.expected().up());
   }

@@ -57,7 +57,6 @@ public record NodeTracker(
     return asOf != null && counts(node, asOf);
   }
 
-  /** All nodes for which {@link #isFenced} holds. */
   public ImmutableSortedSet<NodeName> fencedNodes() {
     return SortedCollections.only(fencings.keySet(), this::isFenced);
   }

@@ -36,7 +36,6 @@ public sealed interface NodesEffect {
   /** Plan again without waiting for anything. */
   record RetryPlan(String reason) implements NodesEffect {}
 
-  /** Pass the end of a fencing on to the plan. */
   record EndFencing(NodeName target, FencingTask task, boolean succeeded) implements NodesEffect {}
 
   /** Confirm a fencing action of the running plan, because no fencing is needed. */
@@ -67,7 +66,6 @@ public sealed interface NodesEffect {
   /** Put the node in standby, because it was recently fenced {@code lately} times. */
   record HoldBack(NodeName node, int lately) implements Recording {}
 
-  /** The start or the end of a timer. */
   sealed interface Timing extends NodesEffect {}
 
   record StartHold() implements Timing {}

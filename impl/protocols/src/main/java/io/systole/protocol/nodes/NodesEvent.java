@@ -54,7 +54,6 @@ public sealed interface NodesEvent {
       long holdLimit)
       implements NodesEvent {}
 
-  /** This node is no longer the DC. */
   record SteppedDown() implements NodesEvent {}
 
   record HoldPassed() implements NodesEvent {}

@@ -12,7 +12,7 @@ public enum NodesRefusal implements Refusal {
   TIMER_OVER,
   /** An early fencing was considered for this round before. */
   ALREADY_CONSIDERED,
-  /** The result is known, or follows as the answer to a request. */
+  /** This controller already knows the fencing's result, or will get it as its request's answer. */
   ALREADY_AWAITED,
   /** The fencing is too old to prove anything about the node's current state. */
   STALE_FENCING

@@ -73,7 +73,7 @@ public final class Participation
     if (wasNeeded && mayEnter(draft.state()) && before.has(Service.EXECUTOR)) {
       askHistory(draft);
     }
-    // The attribute manager may have forgotten the shutdown.
+    // Set the shutdown attribute again: a restarted attribute manager may have lost it.
     if (daemon == Service.ATTRIBUTES && before.leavingSince().isPresent()) {
       draft.emit(new ParticipationEffect.AnnounceShutdown(before.leavingSince()));
     }
@@ -105,7 +105,7 @@ public final class Participation
     }
   }
 
-  /** The node can take part now. If it is misconfigured, it ends, unless it runs a resource. */
+  /** Joins the groups if possible. A misconfigured node that holds no resource ends instead. */
   private static void historyArrived(
       Draft<ParticipationState, ParticipationEffect> draft,
       ParticipationEvent.HistoryArrived arrived) {
@@ -143,7 +143,7 @@ public final class Participation
     }
   }
 
-  /** Clears a stale shutdown attribute, so that a quickly returned node need not leave again. */
+  /** Clears the shutdown attribute of an earlier run, or this node would be shut down again. */
   private static void shutdownFound(Draft<ParticipationState, ParticipationEffect> draft) {
     if (draft.state().leavingSince().isPresent()) {
       draft.refuse(ParticipationRefusal.LEAVING);
@@ -153,9 +153,8 @@ public final class Participation
   }
 
   /**
-   * An epoch counts only with quorum or a resource. A fenced node may boot while still cut off, and
-   * each partition numbers its own epochs, so the numbers would not show that they follow the
-   * fencing.
+   * Notes the first epoch with quorum or a resource; older fencings are then ignored. Other epochs
+   * are no guide: a fenced node may boot while cut off, and each partition numbers its own epochs.
    */
   private static void epochJoined(
       Draft<ParticipationState, ParticipationEffect> draft, ParticipationEvent.EpochJoined joined) {
@@ -180,13 +179,13 @@ public final class Participation
     }
   }
 
-  /** Whether the fencing concerns this run of the node. Epochs decide if it names no boot. */
+  /** Whether the fencing was aimed at this run of the node, judged by its boot or its epoch. */
   private static boolean isOfThisRun(
       ParticipationState state, ParticipationEvent.SelfFenced fenced) {
     if (fenced.boot() == ParticipationEvent.FencedBoot.OTHER) {
       return false;
     }
-    // Until an epoch counts, only an earlier controller can have started anything.
+    // This controller has had neither quorum nor a resource, but an earlier one may have.
     if (state.since() == 0) {
       return state.holding()
           || (fenced.joined().isPresent() && fenced.asOf().equals(fenced.joined()));

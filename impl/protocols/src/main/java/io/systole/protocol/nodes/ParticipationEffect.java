@@ -24,7 +24,7 @@ public sealed interface ParticipationEffect {
    */
   record EnterGroups(boolean again) implements ParticipationEffect {}
 
-  /** Leave the groups. No more views arrive, so the last view's quorum must not be trusted. */
+  /** Leave the controllers' groups, and assume no quorum, since no further view will arrive. */
   record StandAside(String reason) implements ParticipationEffect {}
 
   /** Set the shutdown attribute to a time, or remove it. */

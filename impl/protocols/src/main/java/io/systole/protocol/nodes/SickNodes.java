@@ -33,7 +33,7 @@ final class SickNodes {
     }
   }
 
-  /** The fault to record. A node's own report goes first, as it is more exact than the DC's. */
+  /** The fault to record for a node. The node's own report is preferred, as it is more exact. */
   private static String fault(
       NodesState state, NodesEvent.FaultsObserved seen, NodeName node, String recorded) {
     if (state.dcRound().orElseThrow().members().contains(node)) {

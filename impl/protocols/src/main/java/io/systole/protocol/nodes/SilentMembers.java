@@ -26,7 +26,7 @@ final class SilentMembers {
     }
   }
 
-  /** One voter requests the fencing, and repeats it for as long as the election waits. */
+  /** The chosen voter fences the silent members, again and again while the election waits. */
   void lastCall(Draft<NodesState, NodesEffect> draft, NodesEvent.LastCallPassed call) {
     draft.emit(new NodesEffect.StartSilence());
     FencingContext situation = call.situation();

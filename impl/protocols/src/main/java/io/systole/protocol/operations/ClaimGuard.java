@@ -56,8 +56,8 @@ final class ClaimGuard {
   }
 
   /**
-   * Whether the order has to wait, because it could overlap an activation for the same node. The
-   * order's result would then prove nothing.
+   * Whether the order has to wait because it could overlap a start, promotion or migration of its
+   * resource on the same node. Its result would then not prove whether the resource runs.
    */
   boolean overlaps(LedgerEntry order) {
     LedgerEntry.Call call = order.call();
@@ -94,14 +94,14 @@ final class ClaimGuard {
       return refusal(call, Cause.UNFENCED, around.unfenced().stream());
     }
     NodeName target = Claim.spelling(order.target());
-    // A DC without a status probes only the nodes on which the resource may arrive.
+    // Refuse a target on which a DC that has lost the status would not probe the resource.
     if (call.is(Task.MIGRATE_TO)
         && around.allowed().nodes().contains(target)
         && !around.allowed().mayArrive(call.resource(), target)) {
       return refusal(call, Cause.TARGET, Stream.of(target));
     }
     Set<NodeName> ends = ends(order);
-    // Keep a virtual machine out of its own guest node: only its own end would end that claim.
+    // Never move a virtual machine into its own guest node: only its stop could end that claim.
     Set<NodeName> inside =
         Sets.filter(ends, node -> call.resource().equals(around.allowed().machines().get(node)));
     if (!inside.isEmpty()) {
@@ -124,7 +124,7 @@ final class ClaimGuard {
     if (call.is(Task.PROMOTE) && count(promoted, allowed) >= allowed.promoted()) {
       return refusal(call, Cause.PROMOTED, promoted.stream().map(Claim::node));
     }
-    // A promotion starts nothing. The source of a migration keeps its claim until its stop.
+    // Promoting an active instance adds no instance. (A migration's source has the role LEFT.)
     if (call.is(Task.PROMOTE) && own.stream().anyMatch(claim -> claim.role() != Role.LEFT)) {
       return Optional.empty();
     }
@@ -138,7 +138,7 @@ final class ClaimGuard {
         : Optional.empty();
   }
 
-  /** Whether a refusal is normal: a migrating clone instance has two claims, so a plan may wait. */
+  /** Whether a refusal is no error: a migrating clone instance has two claims for a while. */
   boolean excuses(RefusedOrder refused, LedgerEntry.Call call) {
     return refused.cause() == Cause.INSTANCES
         && around.allowed().of(call.resource()).instances() > 1
@@ -146,7 +146,7 @@ final class ClaimGuard {
   }
 
   /**
-   * Whether the guest's virtual machine is still starting. The guest may be up, but has no claims.
+   * Whether the guest's virtual machine is starting. Until it has, the guest can have no claims.
    */
   private boolean isBooting(NodeName guest) {
     String machine = around.allowed().machines().get(guest);

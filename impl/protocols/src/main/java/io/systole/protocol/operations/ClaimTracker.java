@@ -23,7 +23,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
 
   public static final ClaimTracker NONE = new ClaimTracker(Claims.NONE, ClaimContext.NONE);
 
-  /** A new DC's claims. An earlier DC's fencing may still be under way, or may have failed. */
+  /** A new DC's claims. It trusts no earlier DC's fencing, which may still run or have failed. */
   static ClaimTracker inherited(LedgerEvent.ClaimsInherited inherited) {
     Claims claims = Claims.of(inherited.recorded());
     for (Claim claim : inherited.recorded()) {
@@ -44,8 +44,8 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
   }
 
   /**
-   * Applies new surroundings. A node that was removed from the configuration counts as confirmed
-   * off. A connected remote node has reported its claims, so its wildcard claim ends.
+   * Applies a new context. A node that was removed from the configuration loses its claims, as if
+   * confirmed off. A connected remote node has reported its claims, so its claim on {@code *} ends.
    */
   ClaimTracker amid(ClaimContext next) {
     ClaimTracker all = new ClaimTracker(claims, next);
@@ -67,7 +67,10 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
         activation.details().digest());
   }
 
-  /** The claims after a sent order's end. Any ending leaves a claim, as histories get erased. */
+  /**
+   * The claims after an operation's end. Even a failed activation leaves a claim, because the
+   * history that shows the failure may be erased.
+   */
   ClaimTracker after(LedgerEntry intent, Ending ending) {
     LedgerEntry.Call call = intent.call();
     if (!call.isClaimed()) {
@@ -90,7 +93,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
         .orElse(next);
   }
 
-  /** The claims after a history change that is no exact result of an open entry. No claim ends. */
+  /** The claims after a history change that answers no open entry exactly: they can only grow. */
   ClaimTracker seen(ObservedRole sighting) {
     return sighting
         .role()
@@ -100,9 +103,9 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
   }
 
   /**
-   * The claims after an exact result of an open entry. {@link ClaimGuard} has admitted the entry
-   * only after all activations for its node, and the executor has run it after all earlier calls
-   * there.
+   * The claims after an exact result of an open entry, which may also end a claim. That is safe:
+   * {@link ClaimGuard} let no activation overlap the entry, and the executor ran earlier calls
+   * first.
    */
   ClaimTracker answered(ObservedRole sighting) {
     String resource = sighting.resource();
@@ -145,7 +148,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
     return next;
   }
 
-  /** Ends a fenced node's claims, except for migrations that may have arrived after its boot. */
+  /** Ends a fenced node's claims, except where a migration may have reached it after its reboot. */
   ClaimTracker fenced(NodeName node) {
     ClaimTracker next = new ClaimTracker(claims, around.fenced(Claim.spelling(node)));
     for (Claim claim : claims.on(node)) {
@@ -160,7 +163,10 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
     return claims.get(sighting.resource(), sighting.node()).filter(sighting::refutes).isPresent();
   }
 
-  /** Adds or raises a claim. A guest runs nothing unless its VM may run, and never that VM. */
+  /**
+   * Adds a claim or raises its role. Skips a claim on a guest node if the guest's virtual machine
+   * has no claim, or is itself the claimed resource.
+   */
   private ClaimTracker raised(Claim claim) {
     String machine = around.allowed().machines().get(claim.node());
     if (machine != null
@@ -191,7 +197,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
     return new ClaimTracker(rest, around).silenced(node, rest.stream());
   }
 
-  /** Marks as ended the migrations from {@code source} that have made any of these claims. */
+  /** Notes in these claims that their migrations from {@code source} can no longer be under way. */
   private ClaimTracker silenced(NodeName source, Stream<Claim> among) {
     Optional<NodeName> sender = Optional.of(Claim.spelling(source));
     ClaimTracker next = this;

@@ -2,9 +2,7 @@ package io.systole.protocol.operations;
 
 /** How the operation of a ledger entry has ended. */
 public enum Ending {
-  /** The result is the expected one. */
   SUCCEEDED,
-  /** The result is not the expected one. */
   FAILED,
   /** The executor has not begun the operation, and never will. */
   NEVER_BEGUN,

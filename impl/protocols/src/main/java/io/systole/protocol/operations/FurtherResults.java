@@ -1,7 +1,7 @@
 package io.systole.protocol.operations;
 
 /**
- * The results that may soon follow an expected result, and could share its change of the CIB.
+ * Whether more results are likely to follow a result soon, so that one CIB change can carry all.
  *
  * @param coming how many quick orders of the same kind have not ended
  * @param busy whether any order has not ended

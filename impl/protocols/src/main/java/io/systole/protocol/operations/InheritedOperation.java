@@ -22,7 +22,10 @@ public record InheritedOperation(
     boolean migration,
     boolean active) {
 
-  /** The ending, or empty if it may still run. An executor that lost its memory proves nothing. */
+  /**
+   * How the operation has ended; empty if it may still run. A migration that the history lacks
+   * counts as unknown unless the resource is still active: the executor may have lost its memory.
+   */
   Optional<Ending> ending() {
     if (succeeded.isPresent() || !reported) {
       return succeeded.map(success -> success ? Ending.SUCCEEDED : Ending.FAILED);

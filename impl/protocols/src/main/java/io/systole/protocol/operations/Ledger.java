@@ -107,7 +107,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   /** Spec: LedgerNode!ResourceSeen. */
   private static Step<LedgerState, LedgerEffect> seen(
       LedgerState state, LedgerEvent.ResourceSeen seen) {
-    // A migration that another DC began may go on: the role LEFT still blocks a start.
+    // Accept the role LEFT even from another DC's migration: such a claim still blocks a start.
     ObservedRole sighting = seen.sighting();
     boolean hasLeft = sighting.role().equals(Optional.of(Claim.Role.LEFT));
     boolean answers =
@@ -140,7 +140,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         : Step.to(state.with(next));
   }
 
-  /** Whether the claim has just become that of a late arrival. No plan foresees that change. */
+  /** Whether the claim was just marked {@code LATE}. No plan expects that, so it needs another. */
   private static boolean becameLate(Claim claim, LedgerState before) {
     return claim.arrival() == Claim.Arrival.LATE
         && !before

@@ -13,7 +13,6 @@ public sealed interface LedgerEffect {
   record WriteLedger(ImmutableList<LedgerEntry> entries, ClaimSection.Update claims)
       implements LedgerEffect {}
 
-  /** Log that an order of the plan is refused. */
   record ReportRefusal(RefusedOrder order) implements LedgerEffect {}
 
   /** Plan again: a claim remains on a node that the plan assumes to be empty. */
@@ -29,6 +28,5 @@ public sealed interface LedgerEffect {
   /** Have the performer's executor report its running operations, under a new epoch. */
   record AskExecutor(NodeName performer) implements LedgerEffect {}
 
-  /** Pass the end of an operation on to the plan. */
   record ReportEnd(LedgerEntry intent, Ending ending) implements LedgerEffect {}
 }

@@ -30,11 +30,11 @@ public sealed interface LedgerEvent {
       ImmutableList<Claim> recorded, ImmutableList<Claim> found, ClaimContext around, long refusals)
       implements LedgerEvent {}
 
-  /** A plan begins, with the current facts by which claims are judged. */
+  /** A plan begins. The event brings the ledger's context for judging claims up to date. */
   record SurroundingsRead(ClaimContext around) implements LedgerEvent {}
 
   /**
-   * A history has changed.
+   * A node's history in the CIB shows a new state of a resource.
    *
    * @param key the key of the order whose result has changed the history
    */
@@ -69,7 +69,7 @@ public sealed interface LedgerEvent {
   /** A result or the report of an executor has arrived. */
   record OperationEnded(TransitionKey key, Ending ending) implements LedgerEvent {}
 
-  /** A node was fenced, or counts as down for another reason. Its entries end, but no claim. */
+  /** A node was fenced, or is down for another reason. Its entries end; its claims remain. */
   record NodeFenced(NodeName node) implements LedgerEvent {}
 
   /** All steps that had to follow an ended operation are done, so its entry is removed. */
@@ -78,6 +78,5 @@ public sealed interface LedgerEvent {
   /** An operation has no result after its timeout. */
   record DeadlinePassed(TransitionKey key) implements LedgerEvent {}
 
-  /** This node is not the DC any more. */
   record LedgerClosed() implements LedgerEvent {}
 }

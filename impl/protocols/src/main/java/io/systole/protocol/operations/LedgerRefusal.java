@@ -6,9 +6,7 @@ import io.systole.kernel.Refusal;
 public enum LedgerRefusal implements Refusal {
   /** This node has not opened the ledger as the DC. */
   CLOSED,
-  /** The ledger is already open. */
   ALREADY_OPEN,
-  /** No write is under way. */
   NOT_WRITING,
   /** No order with this key was sent, or the order has ended. */
   NOT_UNDER_WAY,

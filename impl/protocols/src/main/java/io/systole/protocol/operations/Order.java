@@ -24,7 +24,7 @@ public record Order(
   /** The kind of an order. Results of one kind may share a change of the CIB. */
   public enum Kind {
     OPERATION,
-    /** A probe, or any order of a DC without a ledger: neither counts against the DC's limits. */
+    /** An order that the DC's limits do not count: a probe, or one from a DC without a ledger. */
     PROBE,
     MONITOR
   }

@@ -82,10 +82,10 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
   }
 
   /**
-   * Sends an order, or first has the members confirm a migration, one by one. A status change is
-   * accepted once the DC's own replica has it. So a DC that is being cut off could begin a
-   * migration unknown to the next DC, and no executor would report its arrival. Messages are
-   * totally ordered, so a member that receives the request also has the ledger entry.
+   * Sends an order. For a migration, first has each member confirm it in turn. The DC's ledger
+   * entry counts as written once its own replica has it. A DC that is being cut off could thus
+   * begin a migration that the next DC never learns of, since no executor reports an arrival.
+   * Messages are totally ordered, so a member that confirms also has the ledger entry.
    */
   private static OrdersEffect onward(Order order, Optional<NodeName> witness) {
     return witness
@@ -238,7 +238,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
       Draft<OrdersState, OrdersEffect> draft, OrdersEvent.HistoryArrived arrived) {
     OrdersState state = draft.state();
     boolean forRound = state.historyFor().equals(Optional.of(arrived.seen())) || arrived.queued();
-    // An executor that was restarted may have forgotten the epoch that replaced an order's DC.
+    // Drop a replaced DC's orders here: a restarted executor may not know the newer epoch.
     ImmutableSortedMap<TransitionKey, Order> open =
         ImmutableSortedMap.copyOfSorted(
             Maps.filterValues(
@@ -251,7 +251,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     if (arrived.executor()) {
       open.values().forEach(order -> draft.emit(new OrdersEffect.Pass(order)));
     }
-    // A restarted executor drops the orders of earlier epochs before a controller is connected.
+    // A restarted executor may have dropped pending orders. Only a round shows that to the DC.
     if (!forRound && !open.keySet().containsAll(arrived.keys().missing())) {
       draft.emit(new OrdersEffect.RefuseRound());
     }

@@ -20,7 +20,6 @@ public sealed interface OrdersEffect {
   /** An operation of an earlier round has ended. No plan waits for it yet. */
   record EndInherited(TransitionKey key, Ending ending) implements OrdersEffect {}
 
-  /** Hand an order to this node's executor. */
   record Pass(Order order) implements OrdersEffect {}
 
   /** Report to the DC the end of an order that leaves no entry in the history. */
@@ -28,7 +27,7 @@ public sealed interface OrdersEffect {
 
   record AskHistory() implements OrdersEffect {}
 
-  /** Ask for a new round: only a round proves to the DC that an order will never end. */
+  /** Ask for a new round, so that the DC learns that the executor has lost an order. */
   record RefuseRound() implements OrdersEffect {}
 
   /** Leave the cluster: nothing runs on this node any more, and the DC expects it to leave. */
@@ -70,10 +69,10 @@ public sealed interface OrdersEffect {
   record RemoveResource(Optional<Order> order, String resource) implements Write {}
 
   /**
-   * Replace this node's history.
+   * Replace this node's history in the CIB.
    *
-   * @param forRound whether the confirmation of a round waits for it
-   * @param shown the pending entries that it replaces
+   * @param forRound whether this node confirms its join only after this write
+   * @param shown the orders that the old history shows as pending
    */
   record WriteHistory(Element history, boolean forRound, ImmutableSortedSet<TransitionKey> shown)
       implements Write {}

@@ -60,12 +60,11 @@ public sealed interface OrdersEvent {
    */
   record Executed(TransitionKey key, int rc, Form form, Element result) implements OrdersEvent {
 
-    /** The content of a result. */
     public enum Form {
       ENTRIES,
-      /** Entries of a remote node that counts as fenced. */
+      /** History entries for a remote node that the CIB records as fenced. */
       ENTRIES_OF_FENCED_NODE,
-      /** The end of a notification that the ledger in the CIB has. */
+      /** The end of a notification that has an entry in the CIB's ledger. */
       NOTIFICATION,
       NOTHING
     }

@@ -4,7 +4,6 @@ import io.systole.kernel.Refusal;
 
 /** Why {@link Orders} did not act on an event. */
 public enum OrdersRefusal implements Refusal {
-  /** The message is for another node. */
   NOT_ADDRESSED,
   /** The message's epoch is older than an epoch that this node has seen. */
   OLD_EPOCH,
@@ -16,6 +15,5 @@ public enum OrdersRefusal implements Refusal {
   NOT_ASKED,
   /** The order has ended, or is already shown as pending. */
   TIMER_OVER,
-  /** The operation may still run. */
   MAY_STILL_RUN
 }

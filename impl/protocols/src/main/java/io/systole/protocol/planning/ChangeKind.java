@@ -6,7 +6,7 @@ public enum ChangeKind {
   CONFIGURATION,
   TICKET,
   ATTRIBUTES,
-  /** The attributes of a remote node whose connection is stopped, or is being stopped. */
+  /** Attributes have changed on a remote node whose connection is stopped or stopping. */
   ATTRIBUTES_OF_DISCONNECTED_NODE,
   HISTORY_REMOVAL;
 
@@ -14,7 +14,7 @@ public enum ChangeKind {
     return switch (this) {
       case REMOTE_CONNECTION, TICKET, HISTORY_REMOVAL -> PlanDemand.Level.REFUTED;
       case CONFIGURATION, ATTRIBUTES -> PlanDemand.Level.OUTDATED;
-      // The next plan would reconnect the node, and make its resources wait for the connection.
+      // Let the plan finish: a new one would reconnect the node, and make its resources wait.
       case ATTRIBUTES_OF_DISCONNECTED_NODE -> PlanDemand.Level.INCOMPLETE;
     };
   }

@@ -38,7 +38,7 @@ final class FailureCounter {
     }
   }
 
-  /** Whether no DC has counted the failure: the last counted failure has another time. */
+  /** Whether the failure is not counted yet: its time differs from the last-failure attribute. */
   static boolean isNew(OperationResult failure, ResultFacts facts) {
     Optional<Long> at = failure.at().map(Longs::tryParse);
     return at.isPresent()

@@ -11,8 +11,8 @@ import com.google.common.collect.Comparators;
  */
 public record PlanDemand(Level level, String reason, int changes, Delay delay) {
   /**
-   * After this many changes in a row, a plan sends its first orders although it is outdated.
-   * Otherwise an attribute that changes faster than the scheduler plans would stop the cluster.
+   * After this many changes in a row the DC is starved: it starts even an outdated plan. Otherwise
+   * an attribute that changes faster than the scheduler plans would stop the cluster.
    */
   static final int MAX_CHANGES = 6;
 
@@ -29,7 +29,7 @@ public record PlanDemand(Level level, String reason, int changes, Delay delay) {
     REFUTED
   }
 
-  /** The delay runs once between two plans, so further events can't prolong it. */
+  /** The state of {@code transition-delay}. It runs once per plan; events do not prolong it. */
   public enum Delay {
     NOT_BEGUN,
     RUNNING,

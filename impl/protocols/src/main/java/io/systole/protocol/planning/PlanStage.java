@@ -6,10 +6,7 @@ public enum PlanStage {
   OFF,
   /** The members' states are being written into the CIB. */
   SETTLING,
-  /** No plan runs. */
   IDLE,
-  /** The scheduler is planning. */
   ASKED,
-  /** A transition is under way. */
   RUNNING
 }

@@ -93,7 +93,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
       Draft<PlannerState, PlannerEffect> draft, PlanDemand.Level level, String reason) {
     PlannerState state = draft.state();
     if (level == PlanDemand.Level.OUTDATED) {
-      // A pending attribute resets the count: even a starved DC must plan with that attribute.
+      // While an attribute of the DC is awaited, reset the count: no plan may start without it.
       int changes = state.owed().isEmpty() ? state.demand().changes() + 1 : 0;
       draft.set(state.withDemand(state.demand().withChanges(changes)));
     }
@@ -137,7 +137,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
     }
   }
 
-  /** Asks the scheduler. Only a starved DC asks before it has written the changed attributes. */
+  /** Asks the scheduler. Unless the DC is starved, it first writes the changed attributes. */
   private static void ask(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AskDue due) {
     PlannerState state = draft.state();
     PlanDemand demand = state.demand();

@@ -41,7 +41,7 @@ public sealed interface PlannerEffect {
   /** End the transition, and withdraw its orders that are not sent. */
   record DropPlan() implements PlannerEffect {}
 
-  /** Let the ledger record at once that a plan was dropped. */
+  /** Run the ledger's dispatch now, so that the CIB shows at once that a plan was dropped. */
   record Dispatch() implements PlannerEffect {}
 
   record RequestOrder(OrderRequest request) implements PlannerEffect {}

@@ -33,7 +33,7 @@ public sealed interface PlannerEvent {
   /** The CIB has a change that no plan has caused. The label names its node, if it has one. */
   record ChangeSeen(ChangeKind change, String label) implements PlannerEvent {}
 
-  /** A retry requests a new plan, even if awaited attributes have not arrived. */
+  /** It is time to plan again, even if attributes that the DC has set have not arrived yet. */
   record RetryDue(String reason) implements PlannerEvent {}
 
   /** The DC sets an attribute that the next plan has to see. */
@@ -43,7 +43,7 @@ public sealed interface PlannerEvent {
 
   record RemoteFenced(NodeName node) implements PlannerEvent {}
 
-  /** An event from which node attributes follow. It may arrive after the DC has stepped down. */
+  /** An event that makes the DC set attributes such as fail counts. A former DC handles it too. */
   sealed interface OfResults extends PlannerEvent {}
 
   /** The CIB has a new result. */
@@ -63,7 +63,10 @@ public sealed interface PlannerEvent {
       String device, ImmutableList<NodeName> failedOn, boolean running, ResultFacts facts)
       implements OfResults {}
 
-  /** The held instances have a promotion score now. No attribute manager sees a permanent score. */
+  /**
+   * Instances held as promoted now have a score. The attribute manager would not end these holds if
+   * the score is permanent, since it never sees one.
+   */
   record HoldsScored(ImmutableList<NodeAttribute> holds) implements OfResults {}
 
   // The scheduler.
@@ -103,7 +106,7 @@ public sealed interface PlannerEvent {
   record OperationDue(int action, OrderRequest request, boolean reachable, Fencing fencing)
       implements PlannerEvent {
 
-    /** The fencing of the remote node to which the operation would connect. */
+    /** The state of the fencing of the remote node that the operation would connect to. */
     public enum Fencing {
       /** There is no fencing, or the CIB already records the fencing. */
       NONE,
@@ -120,7 +123,6 @@ public sealed interface PlannerEvent {
    */
   record AwaitDue(PlannedAction action, Optional<TransitionKey> key) implements PlannerEvent {}
 
-  /** No node can run the action. */
   record ActionUnrunnable(int action) implements PlannerEvent {}
 
   /** An order that changes a resource was sent. */

@@ -6,13 +6,13 @@ import io.systole.kernel.Refusal;
 public enum PlannerRefusal implements Refusal {
   /** Only the DC of a complete round handles the event. */
   NOT_DC,
-  /** The event comes too early or too late, relative to the writing of the members' states. */
+  /** The members' states are not written yet, or the event reports their writing a second time. */
   OTHER_STAGE,
   /** The scheduler's answer belongs to an outdated request. */
   NOT_ASKED,
-  /** A plan runs or is being made, an attribute is missing, or there is no reason to plan. */
+  /** A plan runs or is being made, an attribute is awaited, or there is no reason to plan. */
   NOT_WANTED,
-  /** The scheduler's input is known to be outdated, or the scheduler could not plan. */
+  /** The DC would plan with an outdated CIB or a closed ledger, or the scheduler is away. */
   NOT_READY,
   /** The plan has been dropped. */
   NOT_RUNNING

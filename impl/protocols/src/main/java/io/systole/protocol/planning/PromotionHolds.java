@@ -20,7 +20,7 @@ final class PromotionHolds {
     boolean held = facts.attribute(result.node(), hold).isPresent();
     Task task = result.task();
     if (held && (task.bringsUp() || task.takesDown())) {
-      // The cluster has changed the role itself, so the hold ends.
+      // The cluster itself has started, stopped or changed the instance, so the hold ends.
       draft.emit(PlannerEffect.removal(result.node(), hold));
     } else if (!held
         && task == Task.MONITOR

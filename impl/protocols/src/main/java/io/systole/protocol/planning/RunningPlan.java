@@ -7,7 +7,7 @@ import io.systole.protocol.operations.Ending;
 import io.systole.protocol.planning.PlannerEffect.Wait;
 import java.util.Optional;
 
-/** Lets a plan go on for as long as its actions end as planned. */
+/** Handles the events of the running plan, and drops the plan when something unplanned happens. */
 final class RunningPlan {
 
   private RunningPlan() {}
@@ -25,7 +25,10 @@ final class RunningPlan {
     }
   }
 
-  /** A connection waits until the CIB has the fencing, which would else mark a working node. */
+  /**
+   * Requests an operation's order. A connection to a remote node waits until the CIB has that
+   * node's fencing. Recorded later, the fencing would mark a working node as fenced.
+   */
   static void operationDue(
       Draft<PlannerState, PlannerEffect> draft, PlannerEvent.OperationDue due) {
     if (!runs(draft)) {
@@ -42,14 +45,17 @@ final class RunningPlan {
     }
   }
 
-  /** Plans again if an action is stalled: the new plan can connect to the fenced remote node. */
+  /** A remote node was fenced. Plans again if an action is stalled: it may now connect to it. */
   static void remoteFenced(Draft<PlannerState, PlannerEffect> draft, NodeName node) {
     if (!draft.state().links().stalled().isEmpty()) {
       want(draft, node + " was fenced");
     }
   }
 
-  /** An operation that has already ended has succeeded: a failure would have voided the plan. */
+  /**
+   * Lets an action wait for an earlier plan's operation. If the operation has already ended, it has
+   * succeeded, because a failure would have made the DC drop this plan.
+   */
   static void awaitDue(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AwaitDue due) {
     if (runs(draft)) {
       PlannerState state = draft.state();
@@ -60,7 +66,7 @@ final class RunningPlan {
     }
   }
 
-  /** Stalls the action. The next plan waits for a pause, since it would be the same plan. */
+  /** Stalls an action that no node can run. Plans again only after a pause: now it would recur. */
   static void unrunnable(Draft<PlannerState, PlannerEffect> draft, int action) {
     if (runs(draft)) {
       stall(draft, action);
@@ -68,7 +74,10 @@ final class RunningPlan {
     }
   }
 
-  /** Ends an operation. A plan in the making assumes a success, so a success keeps it valid. */
+  /**
+   * Ends an operation, and plans again unless its result was expected. A plan that is still being
+   * computed assumes that running operations succeed, so a success keeps that plan valid.
+   */
   static void resultSeen(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.ResultSeen seen) {
     PlannerState state = draft.state();
     boolean assumed =
@@ -107,7 +116,7 @@ final class RunningPlan {
     }
   }
 
-  /** Drops a plan that is invalid, or whose started actions only delay the next plan. */
+  /** Drops the plan if it is invalid, or if waiting for its started actions would gain nothing. */
   static void observed(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.RunObserved run) {
     if (!runs(draft)) {
       return;
@@ -128,7 +137,7 @@ final class RunningPlan {
     }
   }
 
-  /** Ends the run. A plan that was stuck is made again after a pause. */
+  /** Handles the transition's end. If it was not complete, plans again after a pause. */
   static void ended(Draft<PlannerState, PlannerEffect> draft, boolean complete) {
     draft.set(draft.state().withStage(PlanStage.IDLE));
     progressed(draft);
@@ -137,7 +146,7 @@ final class RunningPlan {
     }
   }
 
-  /** Resets the count of changes, because the plan has sent the orders that it could send. */
+  /** Notes that the plan could send its orders: the count that detects a starved DC restarts. */
   static void progressed(Draft<PlannerState, PlannerEffect> draft) {
     draft.set(draft.state().withDemand(draft.state().demand().withChanges(0)));
   }
@@ -151,7 +160,6 @@ final class RunningPlan {
     draft.set(draft.state().withLinks(draft.state().links().stalling(action)));
   }
 
-  /** Refuses the event unless a plan runs. */
   private static boolean runs(Draft<PlannerState, PlannerEffect> draft) {
     if (!draft.state().isRunning()) {
       draft.refuse(PlannerRefusal.NOT_RUNNING);

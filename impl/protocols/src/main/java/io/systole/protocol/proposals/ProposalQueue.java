@@ -43,7 +43,7 @@ public record ProposalQueue(
       return new Batch(purpose, round, subject, others);
     }
 
-    /** The epoch that the replicas check. */
+    /** The DC's epoch, by which replicas refuse a replaced DC's edits; empty for other edits. */
     public Optional<Epoch> epoch() {
       return purpose.isOfDc() ? Optional.of(round) : Optional.empty();
     }
@@ -73,7 +73,7 @@ public record ProposalQueue(
         .anyMatch(batch -> batch.purpose() == EditPurpose.HISTORY && batch.round().equals(round));
   }
 
-  /** Whether the edit that lets a node leave is not in the CIB yet. */
+  /** Whether the edit that allows the node to leave is queued or proposed, but not yet accepted. */
   public boolean holdsShutdownOf(NodeName node) {
     return Stream.concat(underWay.stream(), waiting.stream())
         .anyMatch(batch ->

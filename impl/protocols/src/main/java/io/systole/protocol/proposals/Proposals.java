@@ -24,7 +24,10 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
 
   private final int maxWaiting;
 
-  /** Beyond {@code maxWaiting} batches, the node's whole history is proposed instead of results. */
+  /**
+   * Creates the machine. If {@code maxWaiting} batches wait, it queues no more results, and asks
+   * for the node's whole history instead.
+   */
   public Proposals(int maxWaiting) {
     this.maxWaiting = maxWaiting;
   }
@@ -106,7 +109,7 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
     draft.emit(new ProposalsEffect.Propose(draft.state().last(), batch.epoch(), batch.edits()));
   }
 
-  /** Batches of results or of the DC's upkeep may share a proposal: nobody awaits just one. */
+  /** Whether two batches may share a proposal. Results and upkeep may: no one awaits one batch. */
   private static boolean canJoin(Batch first, Batch next) {
     boolean shares =
         first.purpose() == EditPurpose.RESULTS || first.purpose() == EditPurpose.UPKEEP;
@@ -139,8 +142,8 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
   }
 
   /**
-   * Proposes a refused batch again, except a configuration change that was refused for good. The
-   * next round repeats that change, which must not delay later batches.
+   * Queues a refused batch again. A configuration change that was refused for good is dropped
+   * instead, so that it does not block later batches; the next round makes that change again.
    */
   private static void refused(
       Draft<ProposalQueue, ProposalsEffect> draft,

@@ -14,7 +14,7 @@ public sealed interface ProposalsEffect {
   record Propose(long number, Optional<Epoch> epoch, ImmutableList<CibEdit> edits)
       implements ProposalsEffect {}
 
-  /** Report that the CIB has edits of the current round. */
+  /** Report that the CIB has accepted a batch of edits that was requested in the current round. */
   record ReportWritten(EditPurpose purpose, Epoch round, String subject)
       implements ProposalsEffect {}
 

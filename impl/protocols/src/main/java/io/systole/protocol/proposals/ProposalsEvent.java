@@ -20,7 +20,7 @@ public sealed interface ProposalsEvent {
   record ResultsWanted(Epoch round, ImmutableList<CibEdit> edits, Optional<FurtherResults> further)
       implements ProposalsEvent {}
 
-  /** This node's whole history follows in place of its waiting results. */
+  /** Drop this node's waiting results, because its whole history is about to be proposed. */
   record ResultsOutdated() implements ProposalsEvent {}
 
   /** The CIB knows this node by another id. */

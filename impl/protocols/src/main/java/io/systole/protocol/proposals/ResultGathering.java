@@ -16,17 +16,17 @@ import java.time.Duration;
  */
 public final class ResultGathering {
 
-  /** The fewest outstanding probes at which the results of probes begin to wait. */
+  /** The results of probes begin to be gathered only if at least this many probes are running. */
   public static final int MANY_ORDERS = 16;
 
   public static final Duration LONGEST = Duration.ofSeconds(1);
 
   private static final Duration PER_PROBE = Duration.ofMillis(5);
 
-  /** The wait of an operation's result. It is short: the operation still counts against limits. */
+  /** How long an operation's result is gathered. Short, since it still counts against limits. */
   private static final Duration OF_OPERATION = Duration.ofMillis(50);
 
-  /** The wait of a monitor's first result. It can be longer, since no action depends on it. */
+  /** How long a monitor's first result is gathered. Longer, since no action depends on it. */
   private static final Duration OF_MONITOR = Duration.ofMillis(150);
 
   private ResultGathering() {}
@@ -68,7 +68,7 @@ public final class ResultGathering {
     };
   }
 
-  /** Ends the gathering when other edits wait behind the gathered results. */
+  /** Releases the gathered results if other edits are queued behind them. */
   static void settle(Draft<ProposalQueue, ProposalsEffect> draft) {
     ImmutableList<Batch> waiting = draft.state().waiting();
     if (!waiting.isEmpty()

@@ -11,12 +11,12 @@ import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Step;
 
 /**
- * Detects a controller that hangs in its group. Corosync keeps it there, and its supervisor may be
- * unable to kill it. Each controller sends a sign of life at intervals. A controller of an older
- * version sends no signs, and is not watched.
+ * Detects a peer's controller that hangs. Corosync keeps such a process in its group, and its
+ * supervisor may be unable to kill it. So each controller sends a sign of life at intervals. Older
+ * versions send no signs, and are not watched.
  *
- * <p>Time is counted in this controller's own signs that have come back. So a pause of this
- * controller or of the engine makes no peer look silent. Spec: {@code SignsNode}.
+ * <p>Time is measured by counting this controller's own signs as the engine delivers them back. So
+ * a pause of this controller or of the engine makes no peer look silent. Spec: {@code SignsNode}.
  *
  * @param patience the number of own signs after which a silent member is reported, repeatedly
  */
@@ -37,7 +37,6 @@ public record Signs(NodeName self, int patience)
         new State(ImmutableSortedSet.of(), ImmutableSortedMap.of(), false);
   }
 
-  /** The inputs. */
   public sealed interface Event {}
 
   public record IntervalPassed() implements Event {}
@@ -47,7 +46,6 @@ public record Signs(NodeName self, int patience)
   /** Any message of the group has arrived, possibly from this node. */
   public record MessageDelivered(NodeName sender, boolean sign) implements Event {}
 
-  /** The outputs. */
   public sealed interface Effect {}
 
   public record SendSign() implements Effect {}
@@ -69,7 +67,7 @@ public record Signs(NodeName self, int patience)
         : Step.to(state);
   }
 
-  /** Sends a sign at once if a member is new, so that it learns whom it can watch. */
+  /** Sends a sign at once if a member is new: it watches only the peers that have sent a sign. */
   private static Step<State, Effect> membersChanged(
       State state, ImmutableSortedSet<NodeName> members) {
     State fresh =

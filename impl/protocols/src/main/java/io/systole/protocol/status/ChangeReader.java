@@ -21,10 +21,10 @@ final class ChangeReader {
 
   static List<StatusEffect> read(Cib before, StatusState status, StatusEvent.Expected expected) {
     CibDifference difference = CibDifference.between(before, status.cib());
-    // The changes come first, because a result would let an outdated plan go on.
+    // Report changes before results: a result would let a plan go on that a change has outdated.
     List<StatusEffect> effects = changes(difference, status, expected);
     TreeSet<String> runs = new TreeSet<>();
-    // A failed run leaves two entries: the last operation, and the last failure.
+    // Pass on each agent run once. A failed run has two entries: last operation, last failure.
     difference.results().stream()
         .filter(result -> !result.isPending() && runs.add(result.run()))
         .sorted(Comparator.comparing(SeenResult::isAsExpected))
@@ -71,7 +71,10 @@ final class ChangeReader {
     return effects;
   }
 
-  /** Whether a remote node is disconnected or stopping. Its purge can precede the stop's result. */
+  /**
+   * Whether a remote node is disconnected, or its connection is stopping. The latter counts because
+   * the purge of the node's attributes can reach the CIB before the result of the stop.
+   */
   private static boolean isDisconnected(Cib cib, NodeName node, List<String> stopping) {
     return cib.nodeState(node)
         .map(NodeState::new)

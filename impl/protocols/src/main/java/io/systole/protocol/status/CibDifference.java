@@ -74,7 +74,7 @@ record CibDifference(
         results.build());
   }
 
-  /** Whether a monitor's entry was removed by a change of the resource's role, as planned. */
+  /** Whether a monitor's entry is gone because a new operation, such as a stop, cancelled it. */
   private static boolean endedByPlan(
       SeenResult gone, Map<String, SeenResult> had, Map<String, SeenResult> has) {
     String last = key(gone.resource(), gone.resource() + "_last_0");

@@ -101,8 +101,8 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * The nodes whose fencing has ended during a round, and that have joined before the ledger
-   * opened. This DC requested each fencing after its last write, so the stored claims are older.
+   * The nodes that were fenced and have joined again before the ledger opened. Their stored claims
+   * are outdated, because this DC requested the fencing after its last write of the claims.
    *
    * @param fencings for each node, the last epoch in which a successful fencing was requested
    */
@@ -120,7 +120,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
         .toList();
   }
 
-  /** The facts at the beginning of a plan. The known allowances are reused while still valid. */
+  /** The context for judging claims during a plan. Reuses {@code known} if it is still valid. */
   public ClaimContext surroundings(Allowances known, long nowSeconds) {
     Stream<NodeName> present =
         Stream.concat(
@@ -132,7 +132,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
         spelled(unfenced(cib.options(nowSeconds))));
   }
 
-  /** The claims on the targets of a node's migrations. Only the source's executor knows of them. */
+  /** Claims on the targets of migrations from this node, which only its own history shows. */
   private Stream<Claim> sent(Element state) {
     return SightingReader.histories(state)
         .filter(history -> !StatusHistories.agentOf(history).isConnection())
@@ -145,7 +145,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
                 .stream());
   }
 
-  /** The claim that an ended entry stands for. A DC of an earlier release kept no claims. */
+  /** The claim that an ended entry implies. Needed after an older DC, which stored no claims. */
   private static Optional<Claim> leftBy(LedgerEntry entry) {
     LedgerEntry.Call call = entry.call();
     boolean lost = entry.stage() == LedgerEntry.Stage.LOST;
@@ -159,8 +159,8 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * The remote nodes that may hold more resources than the CIB shows: the status is new, or the
-   * last DC is lost together with their host.
+   * The unconnected remote nodes that may hold more resources than the CIB shows. That is so if the
+   * status is new, or if the last DC was lost together with the remote node's host.
    *
    * @param isNew whether the status has no claims. A restarted host knows no claims either
    */
@@ -177,7 +177,10 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
                 .orElse(isNew && fencesUnseenNodes()));
   }
 
-  /** Whether a DC has shut down cleanly, with all entries written. A fenced DC has no history. */
+  /**
+   * Whether a DC has shut down cleanly, and so has written all its entries. A fenced DC is also
+   * expected down, but its history was erased.
+   */
   private boolean hasLeftInOrder(NodeName dc) {
     return NodeStates.isExpectedDown(cib, dc)
         && !peers.fenced().contains(dc)
@@ -188,7 +191,10 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
     return cib.options(cibAtSeconds).flag(ClusterOption.STARTUP_FENCING);
   }
 
-  /** The lost, unfenced nodes. None under {@code freeze} without quorum, which allows restarts. */
+  /**
+   * The lost nodes that are not fenced yet. Empty without quorum under the policy {@code freeze},
+   * because that policy still allows resources to restart.
+   */
   private Stream<NodeName> unfenced(OptionValues options) {
 
     if (!peers.quorate() && options.choice(ClusterOption.NO_QUORUM_POLICY).equals("freeze")) {

@@ -40,7 +40,7 @@ final class CleanedFailures {
     return effects;
   }
 
-  /** Removes the failure whose count was deleted, so that the next DC does not count it again. */
+  /** If a fail count was deleted, removes its failure too, or the next DC would count it again. */
   static Stream<StatusEffect> ofDeletedCount(Cib cib, NodeName node, String attribute) {
     return FailCountKey.ofCount(attribute).isEmpty()
         ? Stream.empty()
@@ -75,7 +75,7 @@ final class CleanedFailures {
         .equals(self.value());
   }
 
-  /** Has the executor forget a failure, unless a command or the controller wrote the entry. */
+  /** Has the executor forget a failure. Skips entries that a command or the controller made up. */
   private static Stream<StatusEffect> forget(SeenResult result) {
     Element entry = result.operation();
     return SeenResult.isFailureEntry(entry)
@@ -86,8 +86,8 @@ final class CleanedFailures {
   }
 
   /**
-   * An executor's history without the failures that were cleaned up: the CIB lacks them, although
-   * it has a later entry of the same resource.
+   * An executor's history without the failures that were cleaned up. A failure counts as cleaned up
+   * if the CIB lacks it, but has a later entry of the same resource.
    *
    * @param history an {@code <lrm_resources>}
    * @param known the node's state in the CIB
@@ -115,7 +115,10 @@ final class CleanedFailures {
             && entries.stream().anyMatch(other -> isLater(other, entry)));
   }
 
-  /** A recurring operation keeps its call id, so its failure is also compared by time. */
+  /**
+   * Whether the entry is newer than the failure. A recurring operation keeps its call id for all
+   * its runs, so for its failure the times are compared too.
+   */
   private static boolean isLater(Element entry, Element failure) {
     return SeenResult.callOf(entry) > SeenResult.callOf(failure)
         && (failure.attribute("interval", "0").equals("0") || changed(entry) > changed(failure));

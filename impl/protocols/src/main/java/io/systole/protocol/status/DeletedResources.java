@@ -13,9 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Detects resources that were deleted between a cleanup and the probe that would restore their
- * history. No probe follows then, so the node reports its history again, to have the resource
- * stopped.
+ * Detects a resource that was deleted just after a cleanup had erased its history. No probe will
+ * restore that history, so the node reports it again, and the DC can stop the resource.
  */
 final class DeletedResources {
   private DeletedResources() {}

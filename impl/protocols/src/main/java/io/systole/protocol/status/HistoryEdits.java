@@ -38,14 +38,13 @@ public final class HistoryEdits {
     return inHistory(id, node, Element.of("lrm_resources", NodeState.FORGOTTEN, "true"));
   }
 
-  /** The edit that marks a failed recurring call as cancelled. The failure's entry stays. */
+  /** The edit that notes that a failed monitor was cancelled. The entry of its failure stays. */
   static CibEdit markCancelled(String id, NodeName node, String resource, Element failure) {
     String call = Integer.toString(SeenResult.callOf(failure));
     return add(
         id, node, Element.of("lrm_resource", "id", resource, OperationRecord.CANCELLED_CALL, call));
   }
 
-  /** The edits that replace a node's whole history. */
   public static ImmutableList<CibEdit> replace(String id, NodeName node, Element resources) {
     return ImmutableList.of(dropAll(id), inHistory(id, node, resources));
   }
@@ -104,7 +103,10 @@ public final class HistoryEdits {
           : Optional.empty();
     }
 
-    /** Whether an edit can be merged. A new history would not merge two elements of a resource. */
+    /**
+     * Whether an edit can be merged into this one: it is for the same node and other resources. Two
+     * elements for one resource would both be kept if the edit creates the node's history.
+     */
     boolean takes(CibEdit edit, Set<String> taken) {
       return of(edit)
           .filter(next -> next.id.equals(id))
@@ -132,8 +134,8 @@ public final class HistoryEdits {
   }
 
   /**
-   * Removes a resource's element from a node's history: the scheduler would keep asking to delete
-   * an empty element. All nodes have an equal element, so the first edit marks the one to delete.
+   * Removes a resource's whole element from a node's history; the scheduler would keep asking to
+   * delete an empty one. Other nodes have an equal element, so the first edit marks this node's.
    */
   public static ImmutableList<CibEdit> drop(String id, NodeName node, String resource) {
     Element marked = Element.of("lrm_resource", "id", resource, "on_node", node.value());
@@ -204,8 +206,8 @@ public final class HistoryEdits {
   }
 
   /**
-   * The entries to remove with a failure. An executor reports only changed results, so a recurring
-   * operation that was not ordered since its failure loses its entry too, and is planned again.
+   * Matches a resource's failure entry, and the entry of the failed monitor unless it was ordered
+   * again since. The monitor is then planned anew; its executor would only report a changed result.
    */
   static Predicate<Element> goesWithFailure(String resource, List<Element> entries) {
     Predicate<Element> isFailure = entry -> entry.id().equals(resource + "_last_failure_0");
@@ -213,7 +215,7 @@ public final class HistoryEdits {
     return isFailure.or(entry -> failure.filter(f -> outdates(f, entry)).isPresent());
   }
 
-  /** Whether the entry is the failed recurring operation's. Only those have the key as id. */
+  /** Whether the entry belongs to the monitor that failed. Only such ids equal an operation key. */
   private static boolean outdates(Element failure, Element entry) {
     return entry.id().equals(failure.attribute("operation_key", ""))
         && SeenResult.callOf(entry) <= SeenResult.callOf(failure);

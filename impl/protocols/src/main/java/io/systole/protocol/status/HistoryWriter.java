@@ -48,7 +48,10 @@ record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
     };
   }
 
-  /** This node's part of its executor's history, in the form in which the CIB stores it. */
+  /**
+   * An executor's history as the CIB stores it for this node: without remote nodes and failures
+   * that were cleaned up, and with the shutdown locks.
+   */
   static Element own(Cib cib, NodeName self, Element history) {
     Optional<Element> known = cib.nodeState(self);
     return ShutdownLockWriter.kept(CleanedFailures.without(local(history), known), known);
@@ -58,7 +61,10 @@ record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
     return history.withoutChildren(child -> child.is(RemoteNodeWriter.HISTORY));
   }
 
-  /** Replaces the history. Remote nodes' histories are merged, so pending entries are removed. */
+  /**
+   * Replaces this node's history. The histories of remote nodes are merged instead, so their
+   * pending entries have to be removed one by one.
+   */
   private List<StatusEffect> replace(OrdersEffect.WriteHistory whole) {
     Element history = whole.history();
     NodeName self = ids.self();

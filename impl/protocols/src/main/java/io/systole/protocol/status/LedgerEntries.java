@@ -20,7 +20,6 @@ final class LedgerEntries {
 
   private LedgerEntries() {}
 
-  /** The entry of an {@code <rsc_op>}. */
   static LedgerEntry of(TransitionKey key, GraphAction action) {
     Element primitive = action.element().child("primitive").orElse(Element.of("primitive"));
     LedgerEntry.Call call =
@@ -31,7 +30,7 @@ final class LedgerEntries {
             action.attribute(META + "interval").flatMap(Values::strictNumber).orElse(0L),
             action.node().orElseThrow(),
             action.performer().orElseThrow());
-    // Most actions of a large plan are probes, and no later plan needs their details.
+    // Keep no parameters of probes: they are most of a large plan, and no later plan needs them.
     Map<String, String> given =
         action
             .element()

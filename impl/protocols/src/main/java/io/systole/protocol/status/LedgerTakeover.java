@@ -24,7 +24,8 @@ public final class LedgerTakeover {
       Cib cib, NodeIds ids, Set<NodeName> members, LedgerEntry intent) {
     LedgerEntry.Call call = intent.call();
     Optional<Element> history = history(cib, intent);
-    // A pending entry of a remote node has no host if the status has lost it. No member reports it.
+    // If the status has lost a remote node's host, the remote node itself is named as performer. No
+    // member will report such an entry, so do not wait for one.
     boolean hostless = ids.isRemote(cib, call.performer());
     return new InheritedOperation(
         successOf(cib, intent),

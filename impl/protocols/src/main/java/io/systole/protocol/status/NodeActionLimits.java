@@ -19,7 +19,6 @@ import java.util.Set;
  * else {@code node-action-limit}, or else two per processor. A member reports them in its history.
  */
 public final class NodeActionLimits {
-  /** The variable that sets the limit of one node. */
   public static final String VARIABLE = "PCMK_node_action_limit";
 
   /** The default places per processor. Agents spend more time waiting than computing. */
@@ -45,7 +44,7 @@ public final class NodeActionLimits {
 
   private NodeActionLimits() {}
 
-  /** The places of a node. {@code ownLimit} is its {@code PCMK_node_action_limit}, or 0. */
+  /** A node's operation limit. {@code ownLimit} is its {@code PCMK_node_action_limit}, or 0. */
   public static Places of(int ownLimit, int processors) {
     return ownLimit > 0
         ? new Places(ownLimit, true)
@@ -81,7 +80,7 @@ public final class NodeActionLimits {
         .map(count -> new Places(count, own));
   }
 
-  /** The places of a cluster node. A limit that an administrator has set covers probes, too. */
+  /** A cluster node's operation limit. If an administrator has set it, probes count too. */
   public static Places ofMember(Optional<Places> reported, int nodeActionLimit) {
     Places own = reported.orElse(UNREPORTED);
     return nodeActionLimit > 0 && !own.withProbes() ? new Places(nodeActionLimit, true) : own;
@@ -91,7 +90,6 @@ public final class NodeActionLimits {
     return ofMember(Optional.of(NO_PLAN.otherPlaces()), nodeActionLimit);
   }
 
-  /** The limits of a new plan. */
   static ActionLimits limits(
       StatusState status, TransitionGraph graph, ImmutableSortedSet<NodeName> members) {
     int set = status.options().integer(ClusterOption.NODE_ACTION_LIMIT);

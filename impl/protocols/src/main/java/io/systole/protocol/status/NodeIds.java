@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The ids by which the CIB knows nodes. A node keeps the id of its state, since an administrator
- * can replace the nodes section at any time.
+ * Finds the id by which the CIB knows a node. The id of its {@code <node_state>} takes precedence,
+ * since an administrator can replace the nodes section at any time.
  *
  * @param engine all nodes in the engine's configuration, with their ids in the engine
  * @param members the members of the view
@@ -28,7 +28,7 @@ public record NodeIds(
     return find(cib, node, isMember(node));
   }
 
-  /** The id of a cluster node. Entries from its time as a remote node do not count. */
+  /** The id of a cluster node. If it once was a remote node, those entries are ignored. */
   String ofMember(Cib cib, NodeName node) {
     return find(cib, node, /* member= */ true);
   }
@@ -47,7 +47,6 @@ public record NodeIds(
                     known -> known.name().equals(node.value()) && known.kind() != NodeKind.MEMBER));
   }
 
-  /** Whether the nodes section has the node. */
   static boolean isListed(Cib cib, NodeName node) {
     return cib.nodes().stream().anyMatch(known -> isOf(known, node));
   }
@@ -57,7 +56,6 @@ public record NodeIds(
     return NodeName.same(element.attribute("uname", ""), node.value());
   }
 
-  /** Whether a {@code <node>} or {@code <node_state>} is about a remote node. */
   static boolean isOfRemote(Element element) {
     return element.attribute("type", "").equals("remote") || new NodeState(element).isRemote();
   }
@@ -90,8 +88,8 @@ public record NodeIds(
   }
 
   /**
-   * A node keeps its id while the engine still knows it, or while it may run resources: without its
-   * state nobody would fence it.
+   * Whether the element's node keeps its id from other nodes. It does while the engine knows it,
+   * and while it may run resources: if its state were lost, nobody would fence it.
    */
   private boolean keepsId(Element holder) {
     return isOfRemote(holder)

@@ -57,7 +57,6 @@ public record NodeReader(StatusState state) {
         view.nodes(), node -> state.attributesOf(node).containsKey(NodeState.DISK_FAULT));
   }
 
-  /** Whether a node has announced that it leaves. */
   public boolean isLeaving(NodeName node) {
     return state.attributesOf(node).containsKey(SHUTDOWN);
   }

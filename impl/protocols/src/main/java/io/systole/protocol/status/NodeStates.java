@@ -76,7 +76,6 @@ final class NodeStates {
     return new CibEdit.Delete(STATUS, Element.of(NodeState.TRANSIENT, "id", id));
   }
 
-  /** Whether the CIB expects the node to be down. */
   static boolean isExpectedDown(Cib cib, NodeName node) {
     return cib.nodeState(node).filter(state -> new NodeState(state).isExpectedDown()).isPresent();
   }

@@ -35,7 +35,7 @@ public record OrderReader(StatusState status, NodeName self) {
     Task task = taskOf(operation);
     boolean recurs = Values.integer(meta(operation, "CRM_meta_interval"), 0) != 0;
     boolean counted = admitted.equals("true");
-    // A DC without a ledger would mistake the removal of a pending entry for a cleanup.
+    // An older DC without a ledger would take a pending entry's removal for a cleanup.
     boolean shown =
         !admitted.isEmpty()
             && !recurs
@@ -70,7 +70,6 @@ public record OrderReader(StatusState status, NodeName self) {
     return order(epoch, call.performer(), intent.key(), operation);
   }
 
-  /** Whether an order ends a recurring operation. */
   public static boolean cancels(Order order) {
     return taskOf(order.operation()) == Task.CANCEL;
   }

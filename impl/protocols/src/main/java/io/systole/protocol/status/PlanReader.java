@@ -138,7 +138,7 @@ public record PlanReader(
             .attribute(meta)
             .filter(value -> !value.isEmpty())
             .ifPresent(value -> digests.put(name, value)));
-    // The scheduler delays the fencing of a node that runs something important.
+    // The scheduler sets a delay if the target runs resources of high priority.
     long delay =
         action
             .attribute("CRM_meta_priority_fencing_delay")

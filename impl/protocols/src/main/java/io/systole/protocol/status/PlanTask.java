@@ -18,18 +18,16 @@ public sealed interface PlanTask {
    */
   record Operate(OrderRequest request, Optional<NodeName> connects) implements PlanTask {}
 
-  /** A wait for the operation of an earlier plan that has this key. */
+  /** Wait for the end of the operation with this key, which an earlier plan has begun. */
   record Await(Optional<TransitionKey> key) implements PlanTask {}
 
-  /** No node can run the action. */
   record Unrunnable() implements PlanTask {}
 
-  /** A fencing or an unfencing. */
   record Fence(NodeName target, FencingTask task) implements PlanTask {}
 
   record Shutdown(NodeName node) implements PlanTask {}
 
-  /** Remove ledger entries that are no longer needed. A plain pseudo action has no keys. */
+  /** Remove ledger entries that are no longer needed; none for an ordinary pseudo action. */
   record Release(ImmutableList<TransitionKey> keys) implements PlanTask {}
 
   /** A change of the CIB. */
@@ -40,10 +38,8 @@ public sealed interface PlanTask {
 
   record ClearFailures(NodeName node, String resource) implements Edit {}
 
-  /** Replace the stored duties. */
   record StoreDuties(ImmutableList<Duty> duties) implements Edit {}
 
-  /** Remove the duties that are done. */
   record EndDuties(ImmutableList<Duty> duties) implements Edit {}
 
   /** Delete a resource's history on a node. The action ends as soon as the edit is queued. */

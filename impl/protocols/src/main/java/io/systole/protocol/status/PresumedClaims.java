@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Presumes the claims that an executor cannot report, for a DC that may lack the last writes of the
- * ledger. Probes end these claims.
+ * Makes up claims for resources that a node may hold although no history shows it. A new DC needs
+ * them because it may lack the last writes of the ledger. Probes end these claims.
  *
  * <p>Spec: {@code Forgotten}, {@code Arrivals} and {@code IsUnexpectedGuest} of ClaimReadings.
  */
@@ -47,7 +47,10 @@ record PresumedClaims(Cib cib, long nowSeconds) {
     return claims;
   }
 
-  /** Claims for possible migrations: the target sees no arrival, and the source may forget. */
+  /**
+   * Claims on each node to which a resource may have migrated. The target's executor does not see
+   * an arrival, and the source's executor may have forgotten the migration.
+   */
   List<Claim> arrived(Allowances allowed, Iterable<NodeName> nodes) {
     List<Claim> claims = new ArrayList<>();
     if (allowed.targets().isEmpty()) {
@@ -83,7 +86,10 @@ record PresumedClaims(Cib cib, long nowSeconds) {
         .toList();
   }
 
-  /** A remote node runs nothing that must start before its connection. Guests don't nest. */
+  /**
+   * Whether the resource can be on the node. A remote node can't run a resource that must start
+   * before its connection, and a guest node can't run another guest's virtual machine.
+   */
   private static boolean mayBeOn(Allowances allowed, String id, NodeName node) {
     Set<String> first = allowed.awaited().get(Claim.spelling(node));
     return first == null
@@ -92,7 +98,10 @@ record PresumedClaims(Cib cib, long nowSeconds) {
                 && allowed.machines().containsValue(id)));
   }
 
-  /** Whether the node is a bundle's container. Its one resource is probed at each connection. */
+  /**
+   * Whether the node is a bundle's container, which needs no presumed claims: its only resource is
+   * probed at each connection.
+   */
   private boolean isReplica(NodeName node) {
     return NodeDefinition.all(cib.configuration()).stream()
         .filter(one -> !one.bundle().isEmpty())

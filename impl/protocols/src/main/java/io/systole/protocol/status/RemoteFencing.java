@@ -25,7 +25,6 @@ public final class RemoteFencing {
     return cib.nodeState(node).map(NodeState::new).filter(NodeState::isFencedRemote).isPresent();
   }
 
-  /** Marks a remote node as fenced. */
   static List<StatusEffect> record(StatusState status, NodeIds ids, NodeName node) {
     String time = Long.toString(Math.max(1, status.cibAtSeconds()));
     Element state =
@@ -59,8 +58,8 @@ public final class RemoteFencing {
   }
 
   /**
-   * Whether the histories show that a lost remote node holds nothing. Its host is a member and has
-   * reported the loss itself, and each resource was found stopped on the node.
+   * Whether the histories show that a lost remote node holds nothing. The node's host must be a
+   * member that has itself reported the lost connection, and each resource must be stopped there.
    */
   public static boolean showsNothing(Cib cib, NodeName node, Set<NodeName> members) {
     return cib.nodeState(node)

@@ -20,10 +20,10 @@ import java.util.function.Consumer;
 
 /** Writes a remote node's {@code <node_state>}, on the node that holds the connection. */
 record RemoteNodeWriter(Cib cib, NodeIds ids) {
-  /** The attribute that names the cluster node that has connected last. */
+  /** The attribute that names the cluster node that last connected to this remote node. */
   static final String HOST = NodeState.HOST;
 
-  /** The attribute with the transition key of the connection start that dropped the history. */
+  /** The attribute with the transition key of the last start of the node's connection. */
   static final String STARTED_BY = "connection_key";
 
   static final String HISTORY = "remote-node";
@@ -45,10 +45,10 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
   }
 
   /**
-   * The additional edits for the result of a connection resource. The result of a new connection
-   * has the remote node's claims, in a {@link #HISTORY}.
+   * The edits of a remote node's state that follow from a result of its connection resource. For a
+   * new connection, the result also has the node's claims, in a {@link #HISTORY}.
    *
-   * @param effects the receiver of the purge of a disconnected node's attributes
+   * @param effects receives the effect that purges a disconnected node's attributes
    */
   ImmutableList<CibEdit> after(Element result, Consumer<StatusEffect> effects) {
     Optional<NodeName> node = nodeOf(result).filter(one -> !ids.isMember(one));
@@ -62,7 +62,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         state.with("in_ccm", "true").with("node_fenced", "0").with(HOST, ids.self().value());
     Task task = new OperationRecord(done.get()).task();
     if (task == Task.START) {
-      // Anything may have happened on the node, so each resource is probed again.
+      // Erase the node's history to have all resources probed: anything may have happened there.
       return ImmutableList.<CibEdit>builder()
           .add(modify(up.with(STARTED_BY, done.get().attribute("transition-key", ""))))
           .add(HistoryEdits.dropAll(state.id()))
@@ -135,14 +135,14 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
     return Lists.transform(resources, one -> HistoryEdits.add(ids.of(cib, node), node, one));
   }
 
-  /** Clears the fenced mark of a node that has run an agent, so that its next loss is fenced. */
+  /** Clears the fenced mark of a remote node that has run an agent, so a new loss is fenced. */
   Optional<CibEdit> alive(NodeName node, Element result) {
     return last(result)
         .filter(entry -> new OperationRecord(entry).isDone() && RemoteFencing.isFenced(cib, node))
         .map(_ -> modify(state(node).with("in_ccm", "true").with("node_fenced", "0")));
   }
 
-  /** Restores the last result of each active resource that no probe would find again. */
+  /** Keeps the last results of active resources that get no probe when the history is erased. */
   private List<CibEdit> unprobed(NodeName node) {
     return StoppedResources.activeWithoutProbe(cib, node).stream()
         .map(history ->
@@ -151,7 +151,10 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         .toList();
   }
 
-  /** Removes monitors and pending entries: they end with their executor, and are planned again. */
+  /**
+   * Removes the entries of monitors and pending operations, which have ended with the old executor.
+   * The scheduler then plans them again.
+   */
   private List<CibEdit> ceased(NodeName node) {
     return SeenResult.of(node, cib.nodeState(node)).stream()
         .map(SeenResult::operation)
@@ -160,7 +163,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         .toList();
   }
 
-  /** Marks the node as down, unless its connection has migrated, even if not yet reconnected. */
+  /** Marks the node as down, unless this node has handed its connection over to another host. */
   private ImmutableList<CibEdit> disconnected(NodeName node, Consumer<StatusEffect> effects) {
     if (!isHost(node) || hasHandedOver(node)) {
       return ImmutableList.of();

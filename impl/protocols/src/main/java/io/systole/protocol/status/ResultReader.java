@@ -22,9 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads the results from which the planner derives fail counts, retries and holds. */
+/** Reads the results from which the planner derives fail counts, retries and promotion holds. */
 public record ResultReader(StatusState status) {
-  /** The exit codes for promoted, and for promoted but degraded. */
   private static final ImmutableSet<String> PROMOTED =
       ImmutableSet.of(
           Integer.toString(OcfResult.PROMOTED), Integer.toString(OcfResult.DEGRADED_PROMOTED));
@@ -73,7 +72,10 @@ public record ResultReader(StatusState status) {
         device, failedOn, results.stream().anyMatch(SeenResult::leftItStarted), facts);
   }
 
-  /** The context of results. The running plan, or else the options, define the fatal failures. */
+  /**
+   * The facts for judging a result. The running plan, or else the options, define whether a failed
+   * start or stop is fatal.
+   */
   public ResultFacts facts(NodeName dc, Optional<TransitionGraph> plan) {
     return new ResultFacts(
         dc,
@@ -83,7 +85,7 @@ public record ResultReader(StatusState status) {
         plan.map(graph -> graph.failedStopOffset().equals("INFINITY")).orElse(true));
   }
 
-  /** The holds of promoted instances that have a promotion score. */
+  /** The promotion holds that can end, because their instances have a promotion score now. */
   ImmutableList<NodeAttribute> scoredHolds() {
     return status.attributes().stream()
         .flatMap(all -> all.keySet().stream())

@@ -109,7 +109,7 @@ final class RoundWriter {
     }
     for (Element state : cib.status().children(NodeState.TAG)) {
       NodeStates.name(state)
-          // A member with another name may have taken over the id of this state.
+          // Skip an absent node's state if a member with another name has taken over its id.
           .filter(_ -> !taken.contains(state.id()))
           .filter(node -> !ids.members().contains(node) && !new NodeState(state).isRemote())
           .ifPresent(node -> {
@@ -135,8 +135,8 @@ final class RoundWriter {
   }
 
   /**
-   * The edits for a node's standing. A node that takes no orders loses its attributes: it may not
-   * complete a shutdown, and the scheduler does not fence a node that is shutting down.
+   * The edits for a node's standing. A node that takes no orders loses its attributes, above all
+   * {@code shutdown}: it may never finish one, and the scheduler would not fence it meanwhile.
    */
   private static List<CibEdit> state(Cib cib, String id, NodeName node, Standing standing) {
     List<CibEdit> presumed = NodeStates.presumedMember(cib, id, node).stream().toList();
@@ -158,8 +158,8 @@ final class RoundWriter {
   }
 
   /**
-   * Only a node that was fenced or has shut down cleanly loses its attributes. Any other node may
-   * still work in another partition, and a purge would reach it when the partitions merge.
+   * Whether to purge the node in the attribute managers: only if it was fenced or has shut down.
+   * Another node may work on in another partition, and the purge would hit it when they merge.
    */
   private static boolean losesAttributes(Cib cib, Element state, NodeName node, Standing standing) {
     return standing == Standing.FENCED

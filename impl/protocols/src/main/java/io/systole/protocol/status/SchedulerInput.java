@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The DC's current facts, which replace the CIB's possibly older copies in the scheduler's input.
+ * The DC's current ledger and quorum. The scheduler gets these, as the CIB's may be older.
  *
  * @param quorumLost whether a quorum was lost rather than not yet reached. Only then may the policy
  *     {@code fence} act
@@ -19,7 +19,7 @@ import java.util.List;
 public record SchedulerInput(
     Collection<LedgerEntry> entries, List<Claim> claims, boolean quorate, boolean quorumLost) {
 
-  /** The CIB for the scheduler. */
+  /** The CIB with this record's ledger and quorum written into it. */
   public Element writtenTo(Cib cib, NodeIds ids) {
     Element status = ClaimSection.with(LedgerSection.with(cib.status(), entries), claims);
     Element root =

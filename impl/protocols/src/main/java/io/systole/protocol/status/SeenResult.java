@@ -92,7 +92,6 @@ public record SeenResult(NodeName node, String resource, Element operation) {
         + operation.attribute("last-rc-change", "");
   }
 
-  /** Whether the entry is the one that keeps a resource's last failure. */
   static boolean isFailureEntry(Element operation) {
     return operation.id().endsWith("_last_failure_0");
   }

@@ -41,8 +41,8 @@ final class ShutdownLockWriter {
   }
 
   /**
-   * An executor's whole history plus the CIB's locks, which outlast the node's return. A locked
-   * resource that the executor has forgotten has no entries, so it is probed.
+   * Copies the CIB's shutdown locks into an executor's whole history, so they outlast a return. A
+   * locked resource that the executor has forgotten is added without entries, so it is probed.
    */
   static Element kept(Element history, Optional<Element> known) {
     ImmutableMap<String, Element> resources = SeenResult.resources(known);
@@ -60,7 +60,7 @@ final class ShutdownLockWriter {
             .toList());
   }
 
-  /** Whether a probe found the resource stopped. A returned node probes before any start. */
+  /** Whether a probe found the resource stopped. Such a probe after a return keeps the lock. */
   private static boolean foundNothing(Element result) {
     return RemoteNodeWriter.last(result)
         .filter(entry ->

@@ -28,7 +28,7 @@ public record SightingReader(Cib cib, long nowSeconds) {
         .map(sighting -> new LedgerEvent.ResourceSeen(sighting, key));
   }
 
-  /** The claims that remote nodes have reported on connecting, for resources without a result. */
+  /** The claims that remote nodes reported when they connected, where no result exists yet. */
   public List<LedgerEvent> reported() {
     return NodeStates.remote(cib).values().stream()
         .flatMap(state -> sightings(state, history -> history.children().isEmpty()))
@@ -37,7 +37,8 @@ public record SightingReader(Cib cib, long nowSeconds) {
   }
 
   /**
-   * The claims that replace {@code *} for a remote node which has connected without its journal.
+   * Claims on single resources that replace the wildcard claim {@code *} of a remote node which has
+   * connected without its journal.
    */
   public List<LedgerEvent> unreported(Claims claims, Allowances allowed) {
     List<NodeName> heard =

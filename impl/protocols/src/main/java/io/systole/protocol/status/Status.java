@@ -70,7 +70,7 @@ public record Status(
       case StatusEvent.TimeSeen(long seconds) ->
           draft.set(state.withCapacity(state.capacity().withNowSeconds(seconds)));
       case StatusEvent.ViewChanged(Optional<View> before, View view) -> {
-        // The watchdog device depends on the quorum.
+        // Look the devices up again: only with quorum does the fencer get the watchdog device.
         if (before.filter(old -> old.quorate() != view.quorate()).isPresent()) {
           draft.set(state.withPushed(Optional.empty()));
         }
@@ -131,8 +131,8 @@ public record Status(
     Cib after = changed.cib();
     NodeIds ids = changed.ids();
     draft.set(draft.state().holding(after, changed.nowSeconds()));
-    // The executor answers before the node has the cluster's CIB. So the waiting results may have a
-    // node id that belongs to another node in the cluster's CIB.
+    // Results may be queued before this node has the cluster's CIB. Their node id may belong to
+    // another node there, so give them this node's new id.
     if (changed.editsWait()
         && !draft.state().replica().synchronised()
         && !ids.ofMember(before, self).equals(ids.ofMember(after, self))) {
@@ -191,7 +191,7 @@ public record Status(
       draft.emit(
           new StatusEffect.Plan(new PlannerEvent.AttributeSeen(new NodeAttribute(node, name))));
     }
-    // The DC purges the attributes of a node that seems down, so the node sets its faults again.
+    // Restore a changed fault attribute: the DC purges those of a node that seems down.
     if (node.equals(self) && FaultAttributes.wanted(draft.state()).containsKey(name)) {
       reportFaults(draft);
     }
@@ -203,7 +203,7 @@ public record Status(
     }
   }
 
-  /** Forgets the facts that only the lost daemon could confirm. */
+  /** Forgets the state that came from the lost daemon, or that was sent to it. */
   private void lost(Draft<StatusState, StatusEffect> draft, Service daemon) {
     switch (daemon) {
       case CIB -> replicaChanged(draft, StatusState.Replica.ABSENT);

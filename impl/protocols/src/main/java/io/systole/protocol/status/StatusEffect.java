@@ -46,10 +46,9 @@ public sealed interface StatusEffect {
   /** An event for the planner: a reason to plan, or an attribute that a plan has to see. */
   record Plan(PlannerEvent event) implements StatusEffect {}
 
-  /** An event for the ledger. */
   record UpdateLedger(LedgerEvent event) implements StatusEffect {}
 
-  /** Pass a new result to the planner and the ledger. An earlier result may have ended the plan. */
+  /** Pass a new result to the planner and the ledger, even if the plan has been dropped. */
   record PassResult(SeenResult result) implements StatusEffect {}
 
   /** The CIB has the end of a notification. */

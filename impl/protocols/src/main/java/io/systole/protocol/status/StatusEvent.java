@@ -18,9 +18,7 @@ import io.systole.protocol.operations.OrdersEffect;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * The inputs of {@link Status}. Each has the facts of other machines that its translation needs.
- */
+/** The inputs of {@link Status}. Each carries the facts that it needs from other machines. */
 public sealed interface StatusEvent {
 
   // From the daemons of this node.
@@ -45,7 +43,7 @@ public sealed interface StatusEvent {
       implements StatusEvent {}
 
   /**
-   * The causes of changes that the DC already knows.
+   * The DC's own work in progress, which explains some changes of the CIB.
    *
    * @param fenced the nodes that were fenced in this round
    * @param stopping the resources whose stop is under way
@@ -140,7 +138,7 @@ public sealed interface StatusEvent {
 
   // After each event.
 
-  /** The fencer can accept devices under this epoch. */
+  /** Send the fence devices to the fencer under this epoch, unless it already has them. */
   record DevicesDue(Epoch epoch, boolean quorate) implements StatusEvent {}
 
   /** This node is the DC of these members, and the CIB has all its earlier edits. */

@@ -107,7 +107,6 @@ public record StatusState(
         .orElse(ImmutableSortedMap.of());
   }
 
-  /** The state after a CIB has arrived. */
   public StatusState holding(Cib next, long nowSeconds) {
     return withCib(next)
         .withCibAtSeconds(nowSeconds)

@@ -27,7 +27,10 @@ final class StoppedResources {
 
   private StoppedResources() {}
 
-  /** Whether each resource was last seen stopped on a remote node, or is banned without a probe. */
+  /**
+   * Whether all resources are stopped on a remote node. One without a history passes only if
+   * constraints keep it from being probed and from running there.
+   */
   static boolean areAllOn(Cib cib, NodeName node) {
     Map<String, Element> history = SeenResult.resources(cib.nodeState(node));
     return history.values().stream().allMatch(StoppedResources::isStopped)
@@ -35,9 +38,7 @@ final class StoppedResources {
             .allMatch(resource -> history.containsKey(resource.id()));
   }
 
-  /**
-   * The histories of the resources that are active on a node, and deleted or never probed there.
-   */
+  /** The histories of a node's active resources that get no probe, for example deleted ones. */
   static List<Element> activeWithoutProbe(Cib cib, NodeName node) {
     List<Element> active =
         SeenResult.resources(cib.nodeState(node)).values().stream()
@@ -50,14 +51,20 @@ final class StoppedResources {
     return active.stream().filter(history -> !isAmong(history.id(), probed)).toList();
   }
 
-  /** Unique clone instances and bundle containers have ids derived from a configured id. */
+  /**
+   * Whether a history's id is configured, ignoring a suffix such as {@code :0} or {@code
+   * -podman-0}.
+   */
   private static boolean isAmong(String history, Set<String> configured) {
     return configured.contains(history)
         || configured.contains(
             history.replaceFirst("(:\\d+|-(docker|podman|rkt)-\\d+|-ip-.*)$", ""));
   }
 
-  /** The resources probed on a node. {@code resource-discovery=never} counts only if trusted. */
+  /**
+   * The resources that are probed on a node. A constraint with {@code resource-discovery=never} is
+   * respected only if it matches {@code trusted}.
+   */
   private static Stream<Element> probed(Cib cib, NodeName node, Predicate<Element> trusted) {
     Set<String> unprobed = unprobed(cib, node, trusted);
     return cib.section(CibSection.RESOURCES).children().stream()
@@ -66,7 +73,7 @@ final class StoppedResources {
         .filter(StoppedResources::mayRunThere);
   }
 
-  /** The resources not probed on a node. Only constraints with one resource and one node count. */
+  /** The resources not probed on a node. Reads only constraints for one resource and one node. */
   private static Set<String> unprobed(Cib cib, NodeName node, Predicate<Element> trusted) {
     Set<String> resources = new TreeSet<>();
     cib.section(CibSection.RESOURCES).children().stream()

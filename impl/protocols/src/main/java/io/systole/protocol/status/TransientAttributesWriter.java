@@ -36,7 +36,7 @@ final class TransientAttributesWriter {
     return edits.build();
   }
 
-  /** The remote nodes that have attributes or should have some. Most have none. */
+  /** The remote nodes with attributes in the CIB or the attribute manager. Most have none. */
   static Set<NodeName> remoteWithAttributes(Cib cib, Set<NodeName> wanted) {
     Set<NodeName> nodes = new TreeSet<>();
     Stream.concat(
@@ -64,7 +64,8 @@ final class TransientAttributesWriter {
         } else if (wanted.containsKey(name) && pair.element().id().equals(pairId(id, name))) {
           wrong.add(name);
         } else {
-          // A pair that a command has written has another id, so no merge would replace it.
+          // Delete an unwanted pair, or one from a command: its id differs, so no merge replaces
+          // it.
           edits.add(
               new CibEdit.Delete("status", Element.of(NvPair.TAG, "id", pair.element().id())));
         }

@@ -58,7 +58,8 @@ final class WatchdogAttributes {
   }
 
   /**
-   * The edits that copy the members' reports, and that correct the option {@code have-watchdog}.
+   * The edits that copy the members' watchdog attributes into the configuration, and that correct
+   * the option {@code have-watchdog}.
    */
   static ImmutableList<CibEdit> missing(StatusState status, NodeIds ids, Set<NodeName> members) {
     ImmutableSortedMap<NodeName, String> timeouts = recorded(status, ATTRIBUTE);
@@ -78,8 +79,7 @@ final class WatchdogAttributes {
         edits.add(record(ids.of(status.cib(), node), node, RESET_TIME, resetTime));
       }
     });
-    // A refused watchdog does not clear the option: the scheduler would stop managing all
-    // resources.
+    // Count refused watchdogs too. Without the option, the scheduler would manage no resource.
     boolean any =
         timeouts.values().stream()
             .anyMatch(
@@ -111,7 +111,7 @@ final class WatchdogAttributes {
     return ImmutableSortedMap.copyOf(recorded);
   }
 
-  /** The watchdogs for this node's fencer. */
+  /** The nodes that this node's fencer may fence by waiting for their watchdog. */
   static WatchdogTargets targets(StatusState status, boolean quorate) {
     return WatchdogPolicy.of(status.options())
         .targets(

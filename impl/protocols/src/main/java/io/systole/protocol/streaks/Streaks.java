@@ -37,7 +37,6 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
   public record Streak(
       int length, String finished, ImmutableSortedSet<String> ran, boolean worked) {}
 
-  /** The inputs. */
   public sealed interface Event {
     NodeName node();
   }
@@ -49,14 +48,13 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
    */
   public record Fenced(NodeName node, String finished) implements Event {}
 
-  /** A node's history shows the {@code active} resources, and failed stops of {@code unstopped}. */
+  /** A node's history has changed. {@code unstopped} are the resources whose stop has failed. */
   public record HistoryChanged(
       NodeName node, ImmutableSortedSet<String> active, ImmutableSortedSet<String> unstopped)
       implements Event {}
 
   public record HistoryErased(NodeName node) implements Event {}
 
-  /** The outputs. */
   public sealed interface Effect {}
 
   /** Log that the node has not worked since its previous fencing. */
@@ -67,7 +65,7 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
     return switch (event) {
       case Fenced fenced -> fenced(state, fenced);
       case HistoryChanged changed -> change(state, changed.node(), last -> after(last, changed));
-      // A history may change once more between a fencing and the erasure of the history.
+      // Forget what ran: the old history may have been reported once more after the fencing.
       case HistoryErased(NodeName node) ->
           change(
               state,

@@ -25,7 +25,10 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
   private final PSortedMap<Integer, ActionStatus> status;
   private final Indexes indexes;
 
-  /** A synapse's kind: whether it ends at once (a point), and only reports finished work. */
+  /**
+   * The four kinds of synapses. A point ends at once; a reporting synapse only notifies of finished
+   * work.
+   */
   enum Lane {
     POINT,
     WORK,
@@ -48,7 +51,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
     }
   }
 
-  /** By action id, the list positions of its synapse and of the synapses that wait for it. */
+  /** By action id, the positions in the graph of its own synapse and of those that wait for it. */
   private record Wiring(
       List<Synapse> synapses,
       ImmutableListMultimap<Integer, Integer> places,
@@ -154,7 +157,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
     return actions.stream().allMatch(id -> status.get(id) == ActionStatus.CONFIRMED);
   }
 
-  /** The first position from {@code from} on whose synapse has all inputs and has not begun. */
+  /** The position of the lane's next ready synapse, at or after {@code from}. */
   OptionalInt nextReady(Lane lane, int from) {
     Integer rank = indexes.ready.ceiling(wiring.rank(lane, from));
     return rank != null && rank < wiring.rank(lane, wiring.synapses.size())

@@ -14,7 +14,6 @@ public sealed interface TransitionEffect {
 
   record CancelActionTimer(long transition, int action) implements TransitionEffect {}
 
-  /** The transition is over. */
   record EndTransition(long transition, TransitionOutcome outcome, String reason)
       implements TransitionEffect {}
 }

@@ -15,7 +15,6 @@ public sealed interface TransitionEvent {
    */
   record ActionEnded(long transition, int action, boolean succeeded) implements TransitionEvent {}
 
-  /** An action has not ended in time. */
   record ActionOverdue(long transition, int action) implements TransitionEvent {}
 
   /** Abort the transition, because it is no longer wanted. */

@@ -33,7 +33,6 @@ public record TransitionRun(
     return new TransitionRun(graph, all, end, "");
   }
 
-  /** How many actions have the given status. */
   public int count(ActionStatus wanted) {
     return Collections.frequency(status.values(), wanted);
   }
