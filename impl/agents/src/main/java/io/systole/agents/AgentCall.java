@@ -40,7 +40,7 @@ public record AgentCall(
         : Hashing.sha256().hashUnencodedChars(resource).toString();
   }
 
-  /** A call without a mark. */
+  /** Creates a call whose processes get no variable {@link #MARK}. */
   public static AgentCall of(
       AgentName agent,
       String resource,

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  */
 final class AgentEnvironment {
 
-  /** The log facility is "none": in syslog, the secrets in an agent's lines would be visible. */
+  /** Agents do not log to syslog, where the secrets in their lines would be visible. */
   private static final ImmutableSortedMap<String, String> DEFAULTS =
       ImmutableSortedMap.of(
           "HA_LOGFACILITY", "none",
@@ -26,7 +26,7 @@ final class AgentEnvironment {
 
   private AgentEnvironment() {}
 
-  /** For init scripts and alert agents. The node's own variables replace the defaults. */
+  /** The environment of init scripts and alert agents. Settings override the defaults. */
   static ImmutableSortedMap<String, String> common(AgentSettings settings) {
     return with(ImmutableSortedMap.of(), settings);
   }
@@ -36,7 +36,10 @@ final class AgentEnvironment {
     return with(ImmutableSortedMap.of(AgentLogFile.VARIABLE, "/dev/stderr"), settings);
   }
 
-  /** This exact service name switches off the built-in timeouts of the fence agents' library. */
+  /**
+   * The environment of fence agents. With exactly this value of {@code PCMK_service}, their library
+   * switches off its built-in timeouts.
+   */
   static ImmutableSortedMap<String, String> ofFenceAgents(AgentSettings settings) {
     return with(ImmutableSortedMap.of("PCMK_service", "pacemaker-fenced"), settings);
   }

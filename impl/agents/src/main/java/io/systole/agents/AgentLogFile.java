@@ -14,9 +14,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
 /**
- * The {@code HA_LOGFILE} of one resource. It is a file, so that a child that an agent leaves behind
- * can still log, and no line ends up in a captured {@code 2>&1}. After each operation its lines
- * move into the result, from where they reach the node's log without secrets.
+ * The file to which the agent of one resource logs ({@code HA_LOGFILE}). Unlike standard error, a
+ * file stays writable for a child that the agent leaves behind, and is not captured by {@code
+ * 2>&1}. After each operation the lines move into the operation's result, from where they reach the
+ * node's log without secrets.
  */
 public final class AgentLogFile {
   static final String VARIABLE = "HA_LOGFILE";
@@ -57,7 +58,7 @@ public final class AgentLogFile {
     return Optional.of(new AgentLogFile(folder.resolve(AgentCall.fileName(resource) + ".log")));
   }
 
-  /** Bounds the files of resources whose children log much between two operations. */
+  /** Empties oversized log files. An agent's children may log much between operations. */
   public static void trim(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return;
@@ -76,8 +77,9 @@ public final class AgentLogFile {
   }
 
   /**
-   * Adds the logged lines to the standard error of an operation. The last line of standard error
-   * explains a failure, so the logged lines come last only if they end with an error.
+   * Moves the logged lines into the standard error of an operation. The last line of standard error
+   * is taken as the reason of a failure. So the logged lines are appended if the last of them is an
+   * error, and are put first otherwise.
    */
   CommandResult movedInto(CommandResult result, String action) {
     if (!Files.exists(file)) {
@@ -102,7 +104,10 @@ public final class AgentLogFile {
         result.output(), new Output(text, logged.dropped() + result.errors().dropped()));
   }
 
-  /** Reads and empties the file. Deletes it unless {@code active}: a child may hold it open. */
+  /**
+   * Reads and empties the file. Also deletes it unless the resource is {@code active}, since a
+   * child of an active resource may hold the file open.
+   */
   Output take(boolean active, int keptBytes) {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {

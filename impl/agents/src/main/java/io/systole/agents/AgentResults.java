@@ -24,7 +24,7 @@ final class AgentResults {
   private static final ImmutableList<String> STARTERS =
       ImmutableList.of("setsid: ", "setpriv: ", "prlimit: failed to execute");
 
-  /** The exit code of these starters for a program that exists but cannot be run. */
+  /** The exit code of a program in {@code STARTERS} if the agent exists but cannot be run. */
   private static final int CANNOT_RUN = 126;
 
   private static final int NOT_FOUND = 127;
@@ -36,7 +36,10 @@ final class AgentResults {
 
   private AgentResults() {}
 
-  /** A failure with surviving processes is a hard error, so that no retry runs beside them. */
+  /**
+   * Converts a command's result. If processes of a failed agent survive the kill, the result is a
+   * hard error, so that no retry runs beside them.
+   */
   static AgentResult of(CommandResult command, String what) {
     AgentResult plain = ended(command, what);
     CommandResult.Aftermath aftermath = command.aftermath();

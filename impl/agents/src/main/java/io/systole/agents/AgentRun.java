@@ -10,7 +10,7 @@ public final class AgentRun {
   private final Runnable cancel;
   private final Optional<AgentTimeoutPauses> pauses;
 
-  /** A run whose result never completes exceptionally. */
+  /** A run whose timeout cannot be paused. {@code result} must not complete exceptionally. */
   public AgentRun(CompletableFuture<AgentResult> result, Runnable cancel) {
     this(result, cancel, Optional.empty());
   }
@@ -23,7 +23,7 @@ public final class AgentRun {
     this.pauses = pauses;
   }
 
-  /** Empty if the timeout cannot be paused. */
+  /** The pauses that extend this run's timeout; empty if it cannot be paused. */
   public Optional<AgentTimeoutPauses> pauses() {
     return pauses;
   }

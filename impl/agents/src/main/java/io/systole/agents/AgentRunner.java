@@ -120,9 +120,9 @@ public final class AgentRunner {
   }
 
   /**
-   * Handles a remote node's connection resource, which has no program. This class makes no
-   * connections, so a start fails and a stop succeeds. A failed stop would have the cluster fence
-   * the node that should connect, and then the next node, although no node is at fault.
+   * Handles the resource that connects to a remote node, which has no agent program. This class
+   * cannot connect, so a start fails. A stop succeeds: otherwise the cluster would fence each node
+   * that tries to connect, although no node is at fault.
    */
   private AgentRun startConnection(AgentCall call) {
     return switch (call.action()) {

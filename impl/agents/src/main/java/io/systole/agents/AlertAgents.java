@@ -21,7 +21,7 @@ public final class AlertAgents {
 
   private static final String PREFIX = "CRM_alert_";
 
-  /** Pacemaker 2 also sets the variables under the names that agents of ClusterMon read. */
+  /** Pacemaker 2 also sets each variable with this prefix, for agents of ClusterMon. */
   private static final String OLDER_PREFIX = "CRM_notify_";
 
   private final AgentSettings settings;

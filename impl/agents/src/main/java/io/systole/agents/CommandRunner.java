@@ -34,7 +34,7 @@ public final class CommandRunner {
   /** The search path of agents, unless their configured environment has another. */
   public static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-  /** Agents parse the output of tools in the C locale. UTF-8 keeps all letters in names. */
+  /** Agents expect tools to print in the C locale. UTF-8 preserves non-ASCII names. */
   private static final String LOCALE = "C.UTF-8";
 
   /** The environment variables that every program receives. */
@@ -49,7 +49,7 @@ public final class CommandRunner {
   private static final long SHORTEST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final long LONGEST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** A platform thread per running program. Virtual threads cost more processor time per call. */
+  /** Each running program gets a platform thread: a virtual one costs more processor time. */
   private static final Executor WATCHERS = Threads.pool("command", 0);
 
   private final ProcessGroups groups;
@@ -115,7 +115,8 @@ public final class CommandRunner {
     long started = nanos.getAsLong();
     try {
       Optional<Process> spawned = direct ? launch.startDirectly() : Optional.empty();
-      // The fallback, setsid, also runs a script without #!, and names the cause of a failure.
+      // Without posix_spawn, or after its failure, setsid starts the program. It also runs a script
+      // without #!, and prints why a start has failed.
       Process process = spawned.isPresent() ? spawned.get() : builder(launch.command).start();
       run.started(process);
       return carryOut(launch.command, run, process, started);

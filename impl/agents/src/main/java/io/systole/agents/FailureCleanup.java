@@ -36,7 +36,10 @@ final class FailureCleanup {
   private final ProcessGroups groups;
   private Aftermath aftermath = Aftermath.NONE;
 
-  /** Recorded before the kill, which hides the descendants that have left the session. */
+  /**
+   * The agent's processes just before the kill. After the kill, descendants that have left the
+   * agent's session could no longer be found.
+   */
   private List<ProcessHandle> seen = List.of();
 
   FailureCleanup(Command command, long leader, ProcessGroups groups) {
@@ -65,7 +68,10 @@ final class FailureCleanup {
     }
   }
 
-  /** Kills the remaining processes if that is requested, and adds the findings to the result. */
+  /**
+   * After a failure, kills the agent's remaining processes if the command asks for that. Adds the
+   * timeout report and the surviving processes to the result.
+   */
   CommandResult after(CommandResult result) throws InterruptedException {
     boolean failed = result.ending() == Ending.TIMED_OUT || result.exitCode() != 0;
     String survivors =

@@ -249,7 +249,10 @@ public final class FenceAgents {
     }
   }
 
-  /** Needed as {@code stonith} accepts any name in {@code external/}, then fails with no reason. */
+  /**
+   * Checks that a plugin is installed. The program {@code stonith} would accept any name in {@code
+   * external/}, and then fail without giving a reason.
+   */
   private void requirePlugin(String agent) throws AgentException {
     if (!plugins.installed().contains(agent)) {
       throw new AgentException(missing(agent));

@@ -131,9 +131,10 @@ final class FencePlugins {
   }
 
   /**
-   * Most plugins switch their only machine, whatever node is named. If a healthy device counted as
-   * able to fence the target, it would reset the wrong machine and report success. So a node's
-   * status is refused unless the administrator has set {@code pcmk_host_check=status}.
+   * The arguments that check the device itself. A check for a node is refused, unless the
+   * administrator has set {@code pcmk_host_check=status}. Most plugins switch one fixed machine,
+   * whatever node is named. If a healthy device counted as able to fence any node, it would reset
+   * the wrong machine and report success.
    */
   private static ImmutableList<String> status(FenceCall call) {
     boolean trusted = "status".equals(call.device().parameters().get("pcmk_host_check"));

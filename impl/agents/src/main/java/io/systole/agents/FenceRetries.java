@@ -36,7 +36,7 @@ final class FenceRetries {
   }
 
   CompletableFuture<AgentResult> begin() {
-    // Making the command may ask the agent for its metadata, so not on the caller's thread.
+    // Use another thread: building the command may run the agent to get its metadata.
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
     Thread.ofVirtual().name("fence " + call.device().id()).start(() -> result.complete(all()));
     return result;

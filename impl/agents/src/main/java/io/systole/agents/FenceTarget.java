@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  */
 public record FenceTarget(String node, String port, OptionalLong id) {
 
-  /** A node without a number. */
+  /** A target whose node id is not known. */
   public FenceTarget(String node, String port) {
     this(node, port, OptionalLong.empty());
   }

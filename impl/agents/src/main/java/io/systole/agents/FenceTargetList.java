@@ -15,7 +15,6 @@ import com.google.common.collect.ImmutableSet;
  */
 public final class FenceTargetList {
 
-  /** Some agents print a line break as a backslash and an n. */
   private static final Splitter LINES = Splitter.on('\n').omitEmptyStrings();
 
   private static final Splitter FIELDS =
@@ -53,7 +52,7 @@ public final class FenceTargetList {
   private static void addNames(String line, ImmutableSet.Builder<String> names) {
     for (String field : FIELDS.split(line)) {
       if (!STATES.contains(field)) {
-        // An outlet's name may have spaces in it.
+        // Keep the whole field as a name too, since an outlet's name may contain spaces.
         names.add(field);
       }
       for (String word : WORDS.split(field)) {

@@ -29,7 +29,7 @@ record InitScriptHeader(ImmutableMap<String, String> fields) {
           "Default-Start",
           "Default-Stop");
 
-  /** Scripts declare no timeouts, so these are Pacemaker's defaults. */
+  /** The actions for the metadata. Init scripts declare no timeouts, so these are Pacemaker's. */
   private static final ImmutableList<Element> ACTIONS =
       ImmutableList.of(
           Element.of("action", "name", "meta-data", "timeout", "5s"),

@@ -32,7 +32,7 @@ final class InitScripts {
       ImmutableSortedSet.of(
           "start", "stop", "status", "monitor", "restart", "reload", "force-reload");
 
-  /** An exit code of {@code status} that Pacemaker adds to those of the LSB. */
+  /** An exit code of the action {@code status}. Pacemaker defines it; the LSB does not. */
   private static final int STATUS_NOT_INSTALLED = 150;
 
   private static final int STATUS_NO_PRIVILEGES = 151;
@@ -109,7 +109,7 @@ final class InitScripts {
 
   private static AgentResult metadata(String name, Path script) {
     try {
-      // Bytes that are no UTF-8 are replaced, where readString would fail.
+      // Unlike Files.readString, this does not fail on bytes that are not valid UTF-8.
       String text = new String(Files.readAllBytes(script), StandardCharsets.UTF_8);
       String document = Xml.writeIndented(InitScriptHeader.of(text).metadata(name));
       return new AgentResult(

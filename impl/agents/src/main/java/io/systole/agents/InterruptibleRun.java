@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs an operation that is no process in its own thread, and interrupts the thread at the timeout.
- * The result waits for the end of the thread, since the caller may begin the opposite operation at
- * once.
+ * Runs an operation in a thread instead of a process, and interrupts the thread at the timeout. The
+ * result is reported only after waiting for the thread to end, since the caller may at once begin
+ * the opposite operation, such as a stop after a start.
  */
 final class InterruptibleRun {
 
@@ -39,7 +39,7 @@ final class InterruptibleRun {
     AtomicBoolean late = new AtomicBoolean();
     long started = System.nanoTime();
     Thread worker =
-        // Not a virtual thread: the library may loop while it waits, and would block its carrier.
+        // Not a virtual thread: the D-Bus library may busy-wait, and would block the carrier.
         Thread.ofPlatform()
             .daemon()
             .name(what)

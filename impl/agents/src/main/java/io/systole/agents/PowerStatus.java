@@ -4,7 +4,7 @@ package io.systole.agents;
 public enum PowerStatus {
   ON,
   OFF,
-  /** The agent has ended with the exit code for "off", but has not printed that answer. */
+  /** The agent has exited with the code for "off", but has not printed "Status: OFF". */
   UNCONFIRMED,
   FAILED;
 
@@ -14,7 +14,11 @@ public enum PowerStatus {
   /** The exit code for "off". Wrong arguments and shell syntax errors also exit with 2. */
   private static final int OFF_CODE = 2;
 
-  /** "Off" needs its line: no error output proves nothing, as {@code quiet} hides errors. */
+  /**
+   * Interprets the result of {@code status}. The power counts as off only if the agent has printed
+   * "Status: OFF". An empty error output would prove nothing, since the option {@code quiet} hides
+   * errors.
+   */
   public static PowerStatus of(AgentResult result) {
     if (result.isOk()) {
       return ON;

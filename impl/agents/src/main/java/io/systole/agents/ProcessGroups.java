@@ -30,13 +30,19 @@ public final class ProcessGroups {
   /** The longest wait for killed processes. Only those stuck in the kernel need longer. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** Searches in a row that must find nothing: a new process briefly shows no environment. */
+  /**
+   * How many searches in a row must find no process. One search is not enough, since a new process
+   * briefly shows no environment.
+   */
   private static final int CLEAN_LOOKS = 2;
 
   private static final long BETWEEN_LOOKS_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
   private static final int MAX_DOUBLINGS = 7;
 
-  /** Kills the process group of {@code leader}, and the leader, which may have no group yet. */
+  /**
+   * Kills the process group of {@code leader}. Also kills {@code leader} itself, which may not have
+   * created its group yet.
+   */
   void kill(Process leader) {
     boolean _ = Signals.killGroup(leader.pid());
     if (leader.supportsNormalTermination()) {
@@ -138,7 +144,7 @@ public final class ProcessGroups {
         return killed.stream().filter(p -> !isGone(p)).map(ProcessHandle::pid).toList();
       }
       killed.forEach(ProcessHandle::destroyForcibly);
-      // Poll, because the kernel reports only the end of child processes.
+      // Poll: the kernel notifies a process only when its own children end.
       LockSupport.parkNanos(BETWEEN_LOOKS_NANOS << Math.min(looks++, MAX_DOUBLINGS));
     }
     return List.of();

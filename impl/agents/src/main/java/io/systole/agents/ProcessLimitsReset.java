@@ -17,12 +17,12 @@ import java.util.concurrent.atomic.AtomicReference;
  * A shell would need fewer programs, but drops variables with a dash in their name.
  */
 final class ProcessLimitsReset {
-  /** The variable in which the launchers record the limit before the JVM raises it. */
+  /** The variable in which the launchers save the limit of open files before the JVM raises it. */
   static final String OPEN_FILES = "SYSTOLE_AGENT_OPEN_FILES";
 
   static final String CORE_BYTES = "SYSTOLE_AGENT_CORE_BYTES";
 
-  /** The cached prefix. Empty until reading it succeeds, which needs a free file descriptor. */
+  /** Caches the result of {@code prefix()}, which can fail for lack of a file descriptor. */
   private static final AtomicReference<Optional<ImmutableList<String>>> KNOWN =
       new AtomicReference<>(Optional.empty());
 
@@ -40,7 +40,10 @@ final class ProcessLimitsReset {
     return KNOWN.get().orElseThrow();
   }
 
-  /** The last program is always {@code prlimit}, whose errors {@link AgentResults} recognises. */
+  /**
+   * Builds the chain of programs that resets priorities and limits. The last program is always
+   * {@code prlimit}, whose error messages {@link AgentResults} recognises.
+   */
   static ImmutableList<String> prefix(ProcessPriorities own, Map<String, String> environment) {
     List<String> words = new ArrayList<>();
     if (own.realTime()) {
@@ -55,7 +58,7 @@ final class ProcessLimitsReset {
     String files = environment.getOrDefault(OPEN_FILES, own.openFiles());
     String core = environment.getOrDefault(CORE_BYTES, own.coreBytes());
     if (!words.isEmpty() || !files.equals(own.openFiles()) || !core.equals(own.coreBytes())) {
-      // Always set one limit. Otherwise prlimit would only print the limits.
+      // Always pass --core: without a limit to set, prlimit would only print the limits.
       words.addAll(List.of("/usr/bin/prlimit", "--core=" + core + ":"));
       if (!files.equals(own.openFiles())) {
         words.add("--nofile=" + files + ":");

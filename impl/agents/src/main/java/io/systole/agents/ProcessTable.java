@@ -25,7 +25,6 @@ final class ProcessTable {
 
   private ProcessTable() {}
 
-  /** One process. */
   record Row(long pid, ProcessStatus status, Duration age) {
 
     /** Reads a {@code /proc} file of the process; empty if it has ended or may not be read. */
@@ -86,7 +85,7 @@ final class ProcessTable {
             children.put(row.status.parent(), row);
           });
     } catch (IOException notOurs) {
-      // An unreadable process is not an agent's: this user can read the processes it has started.
+      // Skip it. This user can read all processes that it has started, so it is no agent's.
     }
   }
 

@@ -6,19 +6,22 @@ import java.util.LinkedHashMap;
 import java.util.function.Supplier;
 
 /**
- * Caches the launches of recent monitors. An idle node repeats the same few monitors, and building
- * their environments anew would be much of its work. Safe to use from any thread.
+ * Caches the prepared commands of recent monitors. An idle node repeats the same few monitors, and
+ * building their environments anew would be much of its work. Safe to use from any thread.
  */
 final class RecentLaunches {
 
-  /** With more monitors, the JIT soon compiles the code, so that a cache miss costs little. */
+  /**
+   * The cache's size. On a node with more monitors, the JIT soon compiles the code that prepares a
+   * command, so that a cache miss costs little.
+   */
   static final int MAX_COUNT = 128;
 
   private final LinkedHashMap<String, Recent> byMark = new LinkedHashMap<>();
 
   private record Recent(AgentCall call, Path program, CommandRunner.Launch launch) {}
 
-  /** The cached launch for an equal call of the same program, or else a new launch. */
+  /** The prepared command for a call, from the cache if an equal monitor ran recently. */
   synchronized CommandRunner.Launch of(
       AgentCall call, Path program, Supplier<CommandRunner.Launch> make) {
     if (call.task() != Task.MONITOR) {

@@ -28,7 +28,7 @@ record ShellTrace(ImmutableList<String> shell, AgentLogFile file) {
       "exec 19>>\"$1\"; shift; BASH_XTRACEFD=19; "
           + "PS4='+ ${BASH_SOURCE:+${BASH_SOURCE##*/}}:$LINENO: '; set -x; . \"$0\"";
 
-  /** Empty unless the call asks for a trace, and its program is a shell script. */
+  /** Prepares a trace; empty unless the call asks for one and the agent is a shell script. */
   static Optional<ShellTrace> of(AgentCall call, Path program, Optional<Path> folder) {
     if (!call.limits().care().contains(Command.Care.TRACE) || !Files.isExecutable(Path.of(BASH))) {
       return Optional.empty();
@@ -42,7 +42,7 @@ record ShellTrace(ImmutableList<String> shell, AgentLogFile file) {
       shell.add("--posix");
     }
     if (first.group(1).equals("da") || (first.group(1).isEmpty() && !isBash(Path.of("/bin/sh")))) {
-      // Imitate shells other than bash, whose echo interprets escapes.
+      // The script is written for a shell such as dash, whose echo interprets escapes.
       shell.add("-O", "xpg_echo");
     }
     Optional.ofNullable(first.group(2)).ifPresent(shell::add);

@@ -147,7 +147,7 @@ final class SystemdUnits {
     }
   }
 
-  /** Whether the cluster's own unit is stopping. The node may still receive a start order then. */
+  /** Whether Systole's own unit is stopping. The node may still be ordered to start a resource. */
   private static boolean isManagerStopping(Systemd systemd) throws SystemdException {
     for (String manager : UnitDropIn.MANAGERS) {
       if (systemd.state(manager).active().equals("deactivating")) {
@@ -177,9 +177,10 @@ final class SystemdUnits {
   }
 
   /**
-   * Removes a unit's drop-in file, so that systemd controls the unit again. Must precede the stop,
-   * which would otherwise wait for this node's daemons to end while they wait for the stop. systemd
-   * is reloaded even without a file, since an earlier attempt may have removed the file.
+   * Removes a unit's drop-in file, so that systemd controls the unit again. Call it before stopping
+   * the unit. Otherwise systemd would delay the stop until this node's daemons have ended, while
+   * the daemons wait for the stop. systemd is reloaded even if there is no file, since an earlier
+   * attempt may have removed it.
    *
    * @return a description of the failure, or empty; the stop is tried in either case
    */

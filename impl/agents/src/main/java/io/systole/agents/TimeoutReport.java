@@ -26,7 +26,7 @@ final class TimeoutReport {
   private static final int MAX_STRANGERS = 3;
   private static final int MAX_COMMAND = 160;
 
-  /** From this share of stalled time on, in percent, the pressure is part of the cause. */
+  /** A pressure of at least this many percent is named as a cause of the timeout. */
   private static final int HIGH_PRESSURE = 20;
 
   private static final Pattern STALLED = Pattern.compile("some avg10=(\\d{1,3})");
@@ -83,7 +83,10 @@ final class TimeoutReport {
     return new Aftermath(String.join("; ", cause), String.join("\n", lines) + "\n", "");
   }
 
-  /** Describes a process's wait. The time is its age, as the kernel records no start of a wait. */
+  /**
+   * A sentence such as "psql waited 58 s for the disk". The time is the age of the process, as the
+   * kernel does not record when a wait began.
+   */
   private static String sentence(Row process) {
     String time = " " + process.age().toSeconds() + " s";
     return name(process)
@@ -117,7 +120,10 @@ final class TimeoutReport {
         + command;
   }
 
-  /** The command line, cut only between arguments: a partial secret could not be recognised. */
+  /**
+   * The command line. It is shortened only between arguments, since a part of a secret could not be
+   * recognised and hidden later.
+   */
   private static String command(Row process) {
     StringBuilder command = new StringBuilder();
     for (String word : Splitter.on('\0').omitEmptyStrings().split(process.read("cmdline"))) {
@@ -130,7 +136,10 @@ final class TimeoutReport {
     return command.isEmpty() ? name(process) : command.toString();
   }
 
-  /** Returns the line for the report, and adds each high pressure to the cause. */
+  /**
+   * Returns the report's line on the pressure on processor, memory and disks. Adds each high
+   * pressure to {@code cause}.
+   */
   private static String pressure(List<String> cause) {
     List<String> shares = new ArrayList<>();
     PRESSURES.forEach((file, words) -> {

@@ -14,18 +14,18 @@ import java.nio.file.StandardCopyOption;
  */
 record UnitDropIn(Path units) {
 
-  /** The units in which an executor runs. */
+  /** Systole's own systemd units, on a cluster node and on a remote node. */
   static final ImmutableList<String> MANAGERS =
       ImmutableList.of("systole.service", "systole-remote.service");
 
   /**
-   * Units stop in reverse order, so at a shutdown the cluster stops the resource before systemd
-   * would. Pacemaker's units are listed for machines that are taken over from Pacemaker.
+   * Orders the resource's unit before the cluster's units. Units stop in reverse order, so at a
+   * shutdown the cluster stops the resource before systemd would. Pacemaker's units are listed for
+   * machines that are taken over from Pacemaker.
    */
   private static final String ORDER =
       "Before=" + String.join(" ", MANAGERS) + " pacemaker.service pacemaker_remote.service\n";
 
-  /** The file of one unit. */
   Path file(String unit) {
     return folder(unit).resolve("50-systole.conf");
   }

@@ -18,7 +18,8 @@ record UnitName(String name) {
   /**
    * The unit that a resource's type names. A type without a suffix names a service.
    *
-   * @param forTemplate whether a template may lack an instance, as when its metadata is read
+   * @param forTemplate whether a template such as {@code getty@} gets a placeholder instance, so
+   *     that its metadata can be read
    */
   static UnitName of(String type, boolean forTemplate) {
     String ending = ENDINGS.stream().filter(type::endsWith).findFirst().orElse("");

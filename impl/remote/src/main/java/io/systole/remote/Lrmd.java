@@ -8,7 +8,10 @@ import java.util.Objects;
 public final class Lrmd {
   public static final int PORT = 3121;
 
-  /** Pacemaker 2.1 and 3.0 accept this version. With a newer one, 3.0 would ask for schemas. */
+  /**
+   * The protocol version. Pacemaker 2.1 and 3.0 accept it; with a newer one, 3.0 would ask for
+   * schemas.
+   */
   public static final String VERSION = "1.1";
 
   public static final String TYPE = "lrmd_remote_msg_type";
@@ -22,34 +25,32 @@ public final class Lrmd {
   /** In the reply to a registration: the state in which the remote node wants to begin. */
   public static final String START_STATE = "node_start_state";
 
-  /**
-   * Only between Systole's daemons: the token of an operation whose agent waits for the cluster.
-   */
+  /** A Systole extension: the token of an operation whose timeout is paused. */
   public static final String PAUSED = "systole_paused";
 
   /**
-   * Only between Systole's daemons. The reply to a registration has it if the node can watch
-   * resources. It is also the request for a watch, and in a notification it names the resource.
+   * A Systole extension with three uses: it marks a registration reply if the node can watch
+   * resources, it requests a watch, and in a notification it names the watched resource.
    */
   public static final String WATCH = "systole_watch";
 
   public static final String UNWATCH = "systole_unwatch";
 
-  /** In a notification of a watch: the watched processes or unit, or the one that has ended. */
+  /** The attribute of a watch's notification that names the watched processes or unit. */
   public static final String SUBJECT = "systole_subject";
 
   public static final String EVIDENCE = "systole_evidence";
 
-  /** Only between Systole's daemons: the child of a registration that asks for a join. */
+  /** A Systole extension: a registration's child that asks to use the node's own executor. */
   public static final String JOIN = "systole_join";
 
-  /** The error code for a registration whose join tries to resume an ended connection. */
+  /** The error code for a registration that tries to resume a connection that has ended. */
   public static final int NOT_RESUMED = -116;
 
-  /** The request with a message for the executor of a joined node. It has no reply. */
+  /** A request for the remote node's own executor, after {@code JOIN}. It has no reply. */
   public static final String RELAY = "systole_relay";
 
-  /** The notification with messages from the executor of a joined node. */
+  /** The notification with messages from the remote node's own executor, after {@code JOIN}. */
   public static final String NEWS = "systole_news";
 
   private Lrmd() {}

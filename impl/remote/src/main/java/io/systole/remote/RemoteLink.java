@@ -26,7 +26,7 @@ public final class RemoteLink {
   /** How long a remote executor may take for a request that runs no agent. */
   public static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** All watches may be requested at once, and their requests must not fill the send queue. */
+  /** The most watches. All may be requested at once, which must not fill the send queue. */
   private static final int MAX_WATCHES = 1000;
 
   private static final String NOTIFY_ONLY_US = "2";
@@ -188,7 +188,10 @@ public final class RemoteLink {
     }
   }
 
-  /** Awaits a paused operation as long as the remote executor answers, as it limits the pause. */
+  /**
+   * Waits for an operation's result. While its timeout is paused, waits as long as the remote
+   * executor answers pings, since that executor limits the pause.
+   */
   private Optional<Element> result(
       String token, CompletableFuture<Element> result, Duration timeout, Duration queued)
       throws IOException {
@@ -226,7 +229,7 @@ public final class RemoteLink {
     return agent.provider().isEmpty() ? named : named.with("lrmd_provider", agent.provider());
   }
 
-  /** Sends to the executor of a node that has accepted the join. */
+  /** Sends to the remote node's own executor, which must have accepted {@code Lrmd.JOIN}. */
   public void relay(Element message) {
     channel.send("request", nextId(), command(Lrmd.RELAY).plus(message));
   }

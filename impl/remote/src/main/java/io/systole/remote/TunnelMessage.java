@@ -28,7 +28,7 @@ public record TunnelMessage(Element element) {
     return new TunnelMessage(of("new", session).element.with("lrmd_ipc_server", server));
   }
 
-  /** Only a cluster node with release 58dfd4b1 or older reads {@code user}. */
+  /** A tool's request. Only cluster nodes of release 58dfd4b1 or older read {@code user}. */
   public static TunnelMessage request(String session, String id, String user, Element body) {
     return new TunnelMessage(
         of("request", session)

@@ -31,15 +31,15 @@ public interface Manager extends DBusInterface {
   @DBusMemberName("LoadUnit")
   DBusPath loadUnit(String name);
 
-  /** Returns the job at once; see {@link JobRemoved}. */
+  /** Queues a start job and returns its path. {@link JobRemoved} signals its end. */
   @DBusMemberName("StartUnit")
   DBusPath startUnit(String name, String mode);
 
-  /** Returns the job at once; see {@link JobRemoved}. */
+  /** Queues a stop job and returns its path. {@link JobRemoved} signals its end. */
   @DBusMemberName("StopUnit")
   DBusPath stopUnit(String name, String mode);
 
-  /** Returns the job at once; see {@link JobRemoved}. */
+  /** Queues a restart job and returns its path. {@link JobRemoved} signals its end. */
   @DBusMemberName("RestartUnit")
   DBusPath restartUnit(String name, String mode);
 
@@ -47,10 +47,8 @@ public interface Manager extends DBusInterface {
   @DBusMemberName("ListUnitFiles")
   List<UnitFile> listUnitFiles();
 
-  /** A file of a unit. */
   final class UnitFile extends Struct {
 
-    /** The path of the unit file. */
     @Position(0)
     public final String path;
 

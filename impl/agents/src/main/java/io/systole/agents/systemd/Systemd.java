@@ -124,7 +124,7 @@ public final class Systemd implements AutoCloseable {
    */
   public static Systemd connect(Path bus, BooleanSupplier isOver) throws SystemdException {
     if (!Files.exists(bus)) {
-      // The library would wait until the socket exists.
+      // Fail at once. The D-Bus library would wait until the socket exists.
       throw new SystemdException("no D-Bus: there is no socket " + bus);
     }
     try {
@@ -141,7 +141,6 @@ public final class Systemd implements AutoCloseable {
     }
   }
 
-  /** Returns the load state, active state and description of a unit. */
   public State state(String unit) throws SystemdException {
     return ask(
         "ask for the state of " + unit,
@@ -157,7 +156,7 @@ public final class Systemd implements AutoCloseable {
     ask(
         "subscribe to systemd's signals",
         () -> {
-          // Anybody may send signals by the bus, but only systemd has its unique name.
+          // Any client of the bus may send signals, so accept only those from systemd's bus name.
           String systemd = owner();
           connection.addSigHandler(
               Manager.JobRemoved.class, systemd, signal -> signals.ended.add(Optional.of(signal)));
@@ -171,9 +170,9 @@ public final class Systemd implements AutoCloseable {
   }
 
   /**
-   * Has systemd send the changes of all units, in place of {@link #subscribe}. The receivers are
-   * called on other threads. The sender is not fixed, since systemd gets a new name on the bus when
-   * it executes itself again.
+   * Subscribes to the changes of all units; use it instead of {@link #subscribe}. The callbacks run
+   * on other threads. Signals are not filtered by sender, since systemd gets a new name on the bus
+   * when it executes itself again.
    */
   public void listen(Consumer<News> changed, Runnable lost) throws SystemdException {
     signals.onLoss = lost;

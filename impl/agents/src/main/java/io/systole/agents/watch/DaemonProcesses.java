@@ -71,8 +71,9 @@ record DaemonProcesses(ImmutableList<Daemon> all) {
   }
 
   /**
-   * A resource's daemons: their environment names it, or names no resource and they started during
-   * its operations. A wrong match only costs one extra monitor when the process ends.
+   * The daemons of a resource. A daemon matches if its environment names the resource. If it names
+   * no resource, the daemon matches if it started during one of {@code operations}. A wrong match
+   * only costs one extra monitor when the process ends.
    */
   ImmutableList<Daemon> of(String resource, List<Range<Long>> operations) {
     return all.stream()

@@ -37,7 +37,7 @@ public final class OperationTimeSpans {
       ImmutableSet.of(
           Task.START, Task.PROMOTE, Task.DEMOTE, Task.RELOAD, Task.RELOAD_AGENT, Task.MIGRATE_FROM);
 
-  /** The most operations recorded per resource: the start, and the latest after it. */
+  /** The most time spans per resource. The first is always kept, and then the latest ones. */
   static final int MAX_SPANS = 8;
 
   private final Path folder;
@@ -55,7 +55,7 @@ public final class OperationTimeSpans {
       if (call.task() == Task.STOP) {
         Files.deleteIfExists(file(call));
       } else if (STARTING.contains(call.task())) {
-        // The file is made now, since the call may end after the node has stopped.
+        // Create the file before the call, which may end only after the node has stopped.
         if (!Files.isDirectory(folder)) {
           Files.createDirectories(folder);
         }

@@ -30,10 +30,13 @@ final class ProcessWatcher {
 
   private static final int MAX_PROCESSES = 16_384;
 
-  /** A search reads all processes, so a pause follows: this factor times the search's length. */
+  /** Reading all processes is costly, so a pause this many times as long follows each search. */
   private static final int PAUSE_PER_SEARCH = 9;
 
-  /** The longest wait for an ended process to be reaped: {@code kill -0} still finds a zombie. */
+  /**
+   * The longest wait for an ended process to be reaped before its end is reported. Until it is
+   * reaped, a monitor that uses {@code kill -0} would still find it.
+   */
   private static final long REAPING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final int REAPING_LOOK_MILLIS = 2;
@@ -138,7 +141,7 @@ final class ProcessWatcher {
       for (Map.Entry<String, Listener> one : unsearched.entrySet()) {
         add(daemons, one.getKey(), one.getValue());
         if (!watched.containsKey(one.getKey())) {
-          // The resource's process may have ended since the last monitor.
+          // No process was found, so the resource may have died since its last monitor.
           one.getValue().foundNothing();
         }
       }

@@ -34,10 +34,10 @@ final class UnitWatcher {
     final Listener listener;
     String path = "";
 
-    /** The last known state. systemd repeats it with each change of another property. */
+    /** Whether the unit was last seen ended. systemd repeats the state in later signals. */
     boolean ended;
 
-    /** The subject last reported, so that failed attempts to reach systemd do not repeat it. */
+    /** The text last passed to {@code Listener.watching}, so that it is not passed again. */
     Optional<String> reported = Optional.empty();
 
     Watched(String unit, Listener listener) {
@@ -95,7 +95,7 @@ final class UnitWatcher {
     }
   }
 
-  /** The next task. Queued tasks do not delay the next attempt to reach systemd. */
+  /** Waits for the next task. While systemd is away, a due reconnect precedes queued tasks. */
   private Runnable next() throws InterruptedException {
     if (!away) {
       return tasks.take();

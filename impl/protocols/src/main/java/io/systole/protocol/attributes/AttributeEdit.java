@@ -6,7 +6,6 @@ import java.util.Optional;
 /** A change that a client requests. Its result depends on the value at its delivery. */
 public sealed interface AttributeEdit {
 
-  /** Sets the value to {@code text}. */
   record SetValue(AttributeKey key, String text, CibWritePolicy publication)
       implements AttributeEdit {
 

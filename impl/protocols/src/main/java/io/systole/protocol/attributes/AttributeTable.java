@@ -37,7 +37,6 @@ public record AttributeTable(
 
   private static final long INFINITY = AttributeEdit.AddToValue.MAX_AMOUNT;
 
-  /** The value of an attribute, if it has one. */
   public Optional<String> text(AttributeKey key) {
     return Optional.ofNullable(values.get(key)).flatMap(AttributeValue::text);
   }
@@ -81,14 +80,17 @@ public record AttributeTable(
     return ImmutableSortedMap.copyOfSorted(Maps.filterValues(values, v -> v.text().isEmpty()));
   }
 
-  /** The remembered deletions, except for nodes that were purged and have not returned. */
+  /** The keys of deleted attributes, except those of purged nodes that have not returned. */
   public ImmutableList<AttributeKey> deletedKeys() {
     return deleted().keySet().stream()
         .filter(key -> boot(key.node()).filter(Boot::purged).isEmpty())
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** Forgets each given deletion that is still the last write. Spec: Attributes!Forgotten. */
+  /**
+   * Drops the records of these deletions, unless an attribute has been written again since. Spec:
+   * Attributes!Forgotten.
+   */
   AttributeTable forgetting(Map<AttributeKey, AttributeValue> deleted) {
     SortedMap<AttributeKey, AttributeValue> kept = new TreeMap<>(values);
     long most = forgotten;
@@ -101,8 +103,8 @@ public record AttributeTable(
   }
 
   /**
-   * Marks an edit as private if its attribute is private, even after a deletion, as in Pacemaker.
-   * The edit carries the flag so that older versions get the same result.
+   * Marks an edit as private if its attribute is private or was private when it was deleted, as in
+   * Pacemaker. The edit carries the flag so that older releases compute the same value.
    */
   AttributeEdit withPrivacy(AttributeEdit edit) {
     CibWritePolicy hidden = new CibWritePolicy(true, Optional.empty());
@@ -128,7 +130,7 @@ public record AttributeTable(
         Math.max(forgotten, other.forgotten));
   }
 
-  /** Returns this table with a change counted as applied, whatever its result was. */
+  /** Records that the changes of {@code node} have been applied up to {@code mark}. */
   AttributeTable marked(NodeName node, ChangeMark mark) {
     return new AttributeTable(values, SortedCollections.with(marks, node, mark), boots, forgotten);
   }
@@ -143,7 +145,10 @@ public record AttributeTable(
         };
   }
 
-  /** Applies an edit by a client of {@code writer}. Call {@link #marked} first. */
+  /**
+   * Applies an edit by a client of {@code writer}. Call {@link #marked} first: the new value takes
+   * its origin from the writer's mark.
+   */
   AttributeTable edited(AttributeEdit edit, NodeName writer) {
     return switch (edit) {
       case AttributeEdit.SetValue set ->
@@ -164,7 +169,7 @@ public record AttributeTable(
     };
   }
 
-  /** The attributes whose value or publication differs from {@code before}. */
+  /** The attributes whose value or write policy differs from {@code before}. */
   ImmutableSortedMap<AttributeKey, Optional<String>> changesSince(AttributeTable before) {
     ImmutableSortedMap.Builder<AttributeKey, Optional<String>> changes =
         ImmutableSortedMap.naturalOrder();

@@ -26,7 +26,7 @@ public record AttributeValue(
   /** Longest value of an attribute. */
   public static final int MAX_TEXT = 4096;
 
-  /** When a partition heals, the value with more writes wins. */
+  /** Decides which value wins when tables are merged: first the one with more writes. */
   private static final Comparator<AttributeValue> ORDER =
       Comparator.comparingLong(AttributeValue::writes)
           .thenComparing(AttributeValue::writer)

@@ -164,9 +164,10 @@ public final class AttributesMachine
   }
 
   /**
-   * Raises this process's random incarnation above that of an earlier process. Otherwise the peers
-   * would refuse all its changes. The increment is random too, since an absent node may know a
-   * process that has overtaken the same incarnation. Spec: Attributes!Overtaking.
+   * Raises this process's random incarnation number above that of the node's earlier process, as
+   * the peers would otherwise refuse all its changes. The increment is random too: an absent node
+   * may know another process that has raised its number from the same value. Spec:
+   * Attributes!Overtaking.
    */
   private static AttributesState overtaking(AttributesState state) {
     ImmutableSortedMap.Builder<Long, ChangeRequested> pending = ImmutableSortedMap.naturalOrder();

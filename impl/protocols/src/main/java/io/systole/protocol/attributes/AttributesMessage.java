@@ -22,6 +22,6 @@ public sealed interface AttributesMessage {
   /** Asks all members to confirm the deletions that they have received so far. */
   record Sweep(ViewId view) implements AttributesMessage {}
 
-  /** The sender has received the sweep, and so all deletions before it. */
+  /** Confirms a {@code Sweep}: the sender has received all deletions that were sent before it. */
   record Seen(ViewId view) implements AttributesMessage {}
 }

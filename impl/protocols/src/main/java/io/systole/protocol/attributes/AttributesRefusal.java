@@ -12,7 +12,7 @@ public enum AttributesRefusal implements Refusal {
   NOT_A_MEMBER,
   /** The snapshot belongs to another view, or its sender has already sent a snapshot. */
   STALE_SNAPSHOT,
-  /** The sweep or confirmation belongs to another view, or a sweep is already running. */
+  /** A {@code Sweep} or {@code Seen} is of another view, or does not fit the running sweep. */
   STALE_SWEEP,
   /** The change was already applied, or follows a lost change that the sender will repeat. */
   OUT_OF_TURN

@@ -34,7 +34,7 @@ public record AttributesState(
   /** The most changes of one node that may be pending. Further changes are refused. */
   public static final int MAX_PENDING = 8192;
 
-  /** The number of places for pending changes that only the controller may use. */
+  /** How many of the {@code MAX_PENDING} pending changes are reserved for the controller. */
   public static final int RESERVED = 4096;
 
   /**
@@ -66,10 +66,10 @@ public record AttributesState(
   }
 
   /**
-   * A sweep that is under way.
+   * A running sweep, which forgets deletions once all members have confirmed them.
    *
-   * @param awaited the members that have not confirmed it
-   * @param deleted the deletions that precede it in agreed order
+   * @param awaited the members that have not confirmed yet
+   * @param deleted the deletions that were delivered before the sweep began
    */
   public record Sweeping(
       ImmutableSortedSet<NodeName> awaited,

@@ -14,7 +14,10 @@ public record Boot(String id, boolean purged) {
   private static final Comparator<Boot> ORDER =
       Comparator.comparing(Boot::id).thenComparing(Boot::purged);
 
-  /** Picks arbitrarily, as ids have no order in time. The node's return corrects the pick. */
+  /**
+   * Picks one of two boots arbitrarily, as boot ids have no order in time. When the node returns,
+   * it reports its real boot.
+   */
   Boot merge(Boot other) {
     return ORDER.compare(this, other) >= 0 ? this : other;
   }

@@ -13,7 +13,10 @@ import java.util.Optional;
 public record CibWritePolicy(boolean isPrivate, Optional<Long> delayMillis)
     implements Comparable<CibWritePolicy> {
 
-  /** No setting: a new attribute is written at once, an existing one keeps its settings. */
+  /**
+   * The policy of a client that sets none. A new attribute is then written to the CIB at once, and
+   * an existing attribute keeps its policy.
+   */
   public static final CibWritePolicy UNSAID = new CibWritePolicy(false, Optional.empty());
 
   private static final Comparator<CibWritePolicy> ORDER =

@@ -26,7 +26,8 @@ final class SnapshotMerge {
     AttributeTable all =
         snapshots.values().stream().reduce(AttributeTable.EMPTY, AttributeTable::merge);
     Map<NodeName, Boot> boots = new TreeMap<>(all.boots());
-    // A member of an older version reports no boot, and may have rebooted any number of times.
+    // Keep only the boots that members report themselves. A member of an older release reports
+    // none, and may have rebooted any number of times.
     boots.keySet().removeAll(snapshots.keySet());
     snapshots.forEach((member, table) ->
         table.boot(member).ifPresent(own -> boots.put(member, new Boot(own.id(), false))));
@@ -63,8 +64,8 @@ final class SnapshotMerge {
   }
 
   /**
-   * Whether a table once had the value but now lacks its key, which means that the value was
-   * deleted and the deletion forgotten. Spec: Attributes!IsSwept.
+   * Whether a member has deleted the value and then forgotten the deletion: its table has applied
+   * the change that set the value, but now lacks the key. Spec: Attributes!IsSwept.
    */
   private static boolean isSwept(
       AttributeKey key,
@@ -77,7 +78,10 @@ final class SnapshotMerge {
             .anyMatch(table -> hasApplied(table, value.origin().get(), snapshots));
   }
 
-  /** A greater incarnation does not count as later while the lesser one is still running. */
+  /**
+   * Whether {@code table} has applied the change {@code origin}. A mark with a greater incarnation
+   * proves that only if the process that sent the change is no longer running.
+   */
   private static boolean hasApplied(
       AttributeTable table, Origin origin, Map<NodeName, AttributeTable> snapshots) {
     ChangeMark mark = table.mark(origin.node());
@@ -87,7 +91,10 @@ final class SnapshotMerge {
     return mark.compareTo(origin.mark()) >= 0 && (mark.incarnation() == incarnation || !runs);
   }
 
-  /** A correction counts as a write, so that it wins against tables of nodes that are absent. */
+  /**
+   * Replaces the merged value if the valid value differs. The replacement counts as a write, so
+   * that it wins against the tables of nodes that are absent.
+   */
   private static AttributeValue corrected(
       AttributeKey key, AttributeValue merged, Optional<AttributeValue> valid) {
     Optional<String> text = valid.flatMap(AttributeValue::text);

@@ -18,12 +18,12 @@ import java.util.Optional;
  */
 public final class Sweeps {
 
-  /** The fewest deletions that cause a sweep. So a cluster with fixed names never sweeps. */
+  /** The fewest deletions that start a sweep. Fixed attribute names never reach this number. */
   public static final int BATCH = 1_000;
 
   /**
-   * The number of deletions that are kept while a node is absent. If that node runs an older
-   * version, its values have no {@link Origin}, so a forgotten deletion lets the value come back.
+   * Replaces {@code BATCH} while a node is absent. If that node runs an older release, its values
+   * have no {@link Origin}, so a value would come back once its deletion is forgotten.
    */
   public static final int KEPT_FOR_THE_ABSENT = 5_000;
 

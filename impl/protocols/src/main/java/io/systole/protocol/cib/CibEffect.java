@@ -24,7 +24,10 @@ public sealed interface CibEffect {
    */
   record Store(StoredCib stored) implements CibEffect {}
 
-  /** Save a configuration that lost a round. Until then, no later {@link Store} may succeed. */
+  /**
+   * Save a configuration that a round has replaced by another node's. Until it is saved, no later
+   * {@link Store} may succeed.
+   */
   record SetAside(Cib cib) implements CibEffect {}
 
   /** Storing failed; report {@link CibEvent.StoringRetried} after a while. */
@@ -58,7 +61,7 @@ public sealed interface CibEffect {
   /** All members have the same CIB. If a quorum is present, a quorum has stored the CIB. */
   record TellSynchronised(Epoch epoch, CibVersion version) implements CibEffect {}
 
-  /** The round failed. */
+  /** The round has failed, so the replicas have not agreed on one CIB. */
   record TellNotSynchronised(Epoch epoch, CibRefusal reason) implements CibEffect {}
 
   /**

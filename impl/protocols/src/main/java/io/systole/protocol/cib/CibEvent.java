@@ -37,7 +37,7 @@ public sealed interface CibEvent {
       @OmittedIfEmpty Optional<Keepers> keepers)
       implements CibEvent {
 
-    /** Without keepers: any quorum of the view counts. */
+    /** A request that names no keepers, so any quorum of the view may begin the term. */
     public SynchroniseOrdered(Epoch epoch, NodeName source, ViewId replicas, boolean quorate) {
       this(epoch, source, replicas, quorate, Optional.empty());
     }

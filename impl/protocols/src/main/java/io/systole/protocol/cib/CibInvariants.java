@@ -47,7 +47,8 @@ public final class CibInvariants {
   private static boolean storedNotAhead(CibState state) {
     CibState.Mark kept = state.storage().kept();
     CibState.Mark wanted = state.copy().mark();
-    // With a lineage the version may fall: a history with a lower version can beat a branch.
+    // If the copy has a lineage, its version may be lower than the stored one: where two
+    // configurations have diverged, the one with the lower version can win.
     boolean ordered = wanted.lineage().isPresent() || wanted.position().covers(kept.position());
     return ordered && wanted.seen().compareTo(kept.seen()) >= 0;
   }

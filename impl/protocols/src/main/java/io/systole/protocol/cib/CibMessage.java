@@ -14,7 +14,7 @@ import java.util.Optional;
 /** The messages between replicas, which are delivered in agreed order. */
 public sealed interface CibMessage {
 
-  /** The epoch that the message belongs to. An epoch belongs to one view. */
+  /** The epoch in which the message was sent. No epoch is used in more than one view. */
   Epoch epoch();
 
   /**
@@ -33,7 +33,7 @@ public sealed interface CibMessage {
       @OmittedIfEmpty Optional<Keepers> keepers)
       implements CibMessage {
 
-    /** Without keepers: any quorum of the view counts. */
+    /** A message that names no keepers, so any quorum of the view may begin the term. */
     public SnapshotWanted(Epoch epoch, ViewId view, NodeName source, boolean quorate) {
       this(epoch, view, source, quorate, Optional.empty());
     }

@@ -73,7 +73,8 @@ public final class CibMessageCodec {
   private static Element write(CibMessage.SnapshotWanted wanted) {
     Element.Builder written = begin("snapshot-wanted", wanted);
     EpochCodec.write(wanted.view(), "view", "view-creator", written);
-    // A replica of an older version must not mistake a term of survivors for a majority's term.
+    // For a term of survivors, send quorate=false. An older release would otherwise take it for the
+    // term of a majority.
     boolean ofSurvivors = wanted.keepers().flatMap(Keepers::basis).isPresent();
     written
         .attribute("source", wanted.source().value())

@@ -58,8 +58,8 @@ final class CibProposals {
   }
 
   /**
-   * Whether the acknowledgement guarantees that the configuration is durable. This includes an edit
-   * that changes nothing, since a quorum may not yet have stored the earlier, equal edit.
+   * Whether a quorum must store the change before it is acknowledged. That includes a configuration
+   * edit that changes nothing: an earlier, equal edit may not be stored yet.
    */
   private static boolean needsQuorum(CibChange change, EditResult.Kind kind) {
     return switch (kind) {
@@ -145,7 +145,7 @@ final class CibProposals {
   }
 
   /**
-   * Stops waiting for a quorum that will not report. The outcome of the applied changes is unknown.
+   * Answers "outcome unknown" for the applied changes that still wait for a quorum to store them.
    */
   static CibState giveUpApplied(CibState state, ImmutableList.Builder<CibEffect> effects) {
     CibState rest = state;

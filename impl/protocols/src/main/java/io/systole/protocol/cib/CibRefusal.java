@@ -38,12 +38,10 @@ public enum CibRefusal implements Refusal {
     this.remedy = remedy;
   }
 
-  /** Returns the reason as text for the administrator. */
   public String reason() {
     return reason;
   }
 
-  /** Returns the remedy for the administrator. */
   public String remedy() {
     return remedy;
   }

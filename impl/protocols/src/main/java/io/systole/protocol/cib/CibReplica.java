@@ -55,7 +55,7 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     return Step.to(state.inView(view), ended(state, reason));
   }
 
-  /** Returns the answers to clients and the controller whose requests can no longer complete. */
+  /** Answers all open requests of clients and controller, which can no longer complete. */
   static ImmutableList<CibEffect> ended(CibState state, CibRefusal reason) {
     ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
     state.proposals().keySet().forEach(request -> effects.add(new CibEffect.TellUnknown(request)));
@@ -170,13 +170,16 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
     effects.add(new CibEffect.RetryStoring());
     if (state.mode() instanceof Mode.Collecting collecting) {
-      // The round goes on without this node's promise instead of waiting for its disk.
+      // Send the summary without a promise, so that the round does not wait for this disk.
       return Step.to(CibRounds.sendSummary(failing, collecting, false, effects), effects.build());
     }
     return Step.to(failing, effects.build());
   }
 
-  /** The round goes on without this node's promise. Spec: {@code CibNode!StoringOverdue}. */
+  /**
+   * Sends the summary without a promise, so that the round does not wait for this node's slow disk.
+   * Spec: {@code CibNode!StoringOverdue}.
+   */
   private static Step<CibState, CibEffect> storingOverdue(CibState state) {
     if (!(state.mode() instanceof Mode.Collecting collecting)) {
       return Step.to(state);

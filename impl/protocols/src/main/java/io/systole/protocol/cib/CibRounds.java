@@ -142,7 +142,10 @@ final class CibRounds {
     return wantsTerm(state, view, collecting) && WriteQuorum.isReached(state, promised);
   }
 
-  /** Survivors need no quorum of the engine. A replica of an older version ignores their term. */
+  /**
+   * Whether the round should begin a term. Normally that needs the engine's quorum. A term of
+   * survivors does not, but no member may run an older release, which would ignore the term.
+   */
   private static boolean wantsTerm(CibState state, View view, Mode.Collecting collecting) {
     return state.keepers().flatMap(Keepers::basis).isPresent()
         ? histories(collecting).areComparable()
@@ -152,8 +155,8 @@ final class CibRounds {
   /**
    * Ends a round that begins no term, and answers the waiting controller and clients.
    *
-   * @param missed whether a quorum is present but too few replicas could store their promise. The
-   *     controller must then begin another round, since nothing else would begin a term.
+   * @param missed whether a quorum is present but too few replicas could store the round's epoch.
+   *     The controller must then begin another round, since nothing else would begin a term.
    */
   private static Step<CibState, CibEffect> withoutQuorum(
       CibState state, Epoch epoch, boolean missed, ImmutableList.Builder<CibEffect> effects) {

@@ -66,7 +66,7 @@ public record CibState(
   public record Copy(
       Cib cib, boolean live, Epoch term, Epoch seen, @OmittedIfEmpty Optional<Lineage> lineage) {
 
-    /** Returns the mark that stable storage must reach for this copy to survive a crash. */
+    /** The version, epoch and lineage that must be stored for this copy to survive a crash. */
     public Mark mark() {
       return new Mark(new ConfigurationVersion(term, cib.version()), seen, lineage);
     }
@@ -105,7 +105,10 @@ public record CibState(
           same ? lineage : lineage.map(known -> known.changed(LinePosition.of(term, after))));
     }
 
-    /** Whether {@code joined} sets this copy aside. Spec: {@code HistoriesNode!SetsAside}. */
+    /**
+     * Whether adopting {@code joined} discards changes of this copy, which must then be saved.
+     * Spec: {@code HistoriesNode!SetsAside}.
+     */
     public boolean isDisplacedBy(Copy joined, NodeName node) {
       return joined.descent().displaces(node, descent())
           && !joined.cib.configurationDigest().equals(cib.configurationDigest());
@@ -144,9 +147,9 @@ public record CibState(
   }
 
   /**
-   * Summarises the state that stable storage must hold.
+   * Identifies a state of the replica on stable storage, without the CIB's content.
    *
-   * @param seen the greatest epoch that the replica has promised; it refuses older epochs
+   * @param seen the greatest epoch that the replica has accepted; it refuses older epochs
    */
   public record Mark(
       ConfigurationVersion position, Epoch seen, @OmittedIfEmpty Optional<Lineage> lineage) {}
@@ -183,7 +186,7 @@ public record CibState(
     return hasTerm() && WriteQuorum.isReached(this, reports.keySet());
   }
 
-  /** Whether the present round waits for this replica to store its promise. */
+  /** Whether the present round waits for this replica to store the round's epoch. */
   public boolean owesPromise() {
     return mode instanceof Mode.Collecting collecting && !collecting.said();
   }

@@ -61,7 +61,7 @@ public record Histories(
     return one.covers(other) && !other.covers(one);
   }
 
-  /** The copy after a round, with the source's CIB. Spec: {@code HistoriesNode!Joined}. */
+  /** The copy that all members hold after a round. Spec: {@code HistoriesNode!Joined}. */
   public CibState.Copy joined(Cib cib, Epoch round) {
     Map<NodeName, Lineage> lineages = Maps.transformValues(members, Histories::lineage);
     CibMessage.Summary source = requireNonNull(members.get(source()));
@@ -79,8 +79,8 @@ public record Histories(
   }
 
   /**
-   * The member's lineage. An older release sends none, so the digest of its whole CIB is used,
-   * which equals no digest of a configuration.
+   * The member's lineage. An older release sends none, so one is made from the digest of its whole
+   * CIB. That digest never matches the digest of a configuration in a real lineage.
    */
   private static Lineage lineage(CibMessage.Summary member) {
     CibSummary copy = member.summary();

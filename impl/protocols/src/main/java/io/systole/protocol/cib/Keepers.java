@@ -39,7 +39,7 @@ public record Keepers(
     return Sets.intersection(nodes, replicas).size() >= needed;
   }
 
-  /** Whether each keeper has every acknowledged change. */
+  /** Whether all keepers must store a change before it is acknowledged. */
   public boolean isUnanimous() {
     return needed == nodes.size();
   }

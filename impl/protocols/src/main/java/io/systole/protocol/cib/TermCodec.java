@@ -10,7 +10,10 @@ import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** Writes and reads a round's keepers and obstacle as XML children, which older versions ignore. */
+/**
+ * Converts {@code Keepers} and {@code TermObstacle} to and from XML children of a message. Older
+ * releases ignore these children.
+ */
 public final class TermCodec {
 
   private TermCodec() {}

@@ -5,9 +5,9 @@ public record TermObstacle(String reason, String remedy, Awaits awaits) {
 
   /** The event that ends an obstacle. It decides whether a change waits or is refused. */
   public enum Awaits {
-    /** The cluster's own fencing of a node. All changes wait. */
+    /** The cluster is about to fence a node. All changes of the configuration wait for that. */
     FENCING,
-    /** Returning nodes or an administrator's consent. Agents of running resources wait. */
+    /** Nodes must return, or an administrator must consent. Only changes by agents wait. */
     CONSENT,
     /** No event is expected, so no change waits. */
     NOTHING

@@ -60,7 +60,7 @@ public final class Election implements Machine<ElectionState, ElectionEvent, Ele
       return Step.to(fresh, effects.addAll(vote(fresh, round)).build());
     }
     ElectionState holding = fresh.in(ElectionPhase.HOLDING);
-    // The dead time runs from the first view, however often nodes come and go meanwhile.
+    // Start the wait for missing nodes only once. Later views do not restart it.
     return wasHolding
         ? Step.to(holding)
         : Step.to(

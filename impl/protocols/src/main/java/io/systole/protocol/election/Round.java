@@ -12,12 +12,10 @@ public record Round(ViewId view, int number) implements Comparable<Round> {
   private static final Comparator<Round> ORDER =
       Comparator.comparing(Round::view).thenComparingInt(Round::number);
 
-  /** The first round of a view. */
   public static Round first(ViewId view) {
     return new Round(view, 1);
   }
 
-  /** The round of the next election in the same view. */
   public Round next() {
     return new Round(view, number + 1);
   }

@@ -9,8 +9,8 @@ public sealed interface EvidenceEffect {
   record AskPower(NodeName node) implements EvidenceEffect {}
 
   /**
-   * Ask the engines of all nodes to wait longer for a slow node. If a peer does not agree in time,
-   * {@link EvidenceEvent.ExpulsionEnded} follows.
+   * Ask the engines of all nodes to wait longer for slow nodes, before powered-off nodes are
+   * expelled. If a peer does not agree in time, {@link EvidenceEvent.ExpulsionEnded} follows.
    */
   record AskPatience() implements EvidenceEffect {}
 

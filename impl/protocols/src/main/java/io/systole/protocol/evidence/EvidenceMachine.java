@@ -64,7 +64,10 @@ public final class EvidenceMachine
     return settle(state.marking(fencing.node()::equals, Status.OFF));
   }
 
-  /** Takes the next step, if this node has the least name among the nodes that answer. */
+  /**
+   * Asks for the power of a silent node, or works towards expelling powered-off nodes. Of the nodes
+   * that send heartbeats, only the one with the least name does this.
+   */
   private static Step<EvidenceState, EvidenceEffect> settle(EvidenceState state) {
     ImmutableSortedSet<NodeName> answering = state.with(Status.ANSWERING);
     if (!answering.headSet(state.self()).isEmpty()) {

@@ -17,9 +17,9 @@ public final class EvidenceOption {
   }
 
   /**
-   * Returns the other setting that rules out recovery on evidence, if any. Without fencing or with
-   * a watchdog timeout, recovery needs no device's confirmation, so an early view could start a
-   * resource twice.
+   * Returns the cluster option that rules out recovery on evidence, if any. Without fencing, or
+   * with a watchdog timeout, resources are recovered without a device's confirmation. Removing a
+   * node from the view early could then start a resource twice.
    */
   public static Optional<String> obstacle(OptionValues options) {
     if (!options.flag(ClusterOption.FENCING_ENABLED)) {

@@ -29,9 +29,9 @@ public record EvidenceState(
   /** The progress of an attempt to remove powered-off nodes from the view. */
   public enum Attempt {
     NONE,
-    /** The peers have been asked to wait longer for slow nodes. */
+    /** The peers' engines have been asked to wait longer for slow nodes. */
     ASKING,
-    /** The engine has been asked to form the new view. */
+    /** The engine has been asked to form a view without the powered-off nodes. */
     ENDING
   }
 

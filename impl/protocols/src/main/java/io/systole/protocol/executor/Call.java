@@ -20,12 +20,11 @@ public record Call(
     boolean again,
     @OmittedIfEmpty long failures) {
 
-  /** A call that has not failed. */
   public Call(long id, OperationOrder order, Epoch epoch, long orderedMillis, boolean again) {
     this(id, order, epoch, orderedMillis, again, 0);
   }
 
-  /** Returns this call as it runs after a result has been reported. */
+  /** Returns this call as a repetition, which reports its result only if it has changed. */
   Call repeated() {
     return again && failures == 0 ? this : new Call(id, order, epoch, orderedMillis, true);
   }
@@ -55,7 +54,7 @@ public record Call(
     return new Call(id, order, other, orderedMillis, again, failures);
   }
 
-  /** Returns a history entry with an outcome that does not come from an agent. */
+  /** Returns a history entry for this call with {@code outcome}, although no agent has run. */
   RecordedResult unrun(Outcome outcome) {
     return new RecordedResult(id, order, outcome, new RecordedResult.Times(orderedMillis, 0, 0));
   }

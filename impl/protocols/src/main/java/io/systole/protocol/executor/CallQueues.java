@@ -5,10 +5,10 @@ import java.util.function.BiFunction;
 import org.pcollections.TreePMap;
 
 /**
- * Decides which resource of an executor runs a call next. Each lane runs its calls in the order in
- * which they became due, and has a limit of its own.
+ * Decides which resource of an executor runs a call next. There are three queues. Each runs its
+ * calls in the order in which they became due, and has its own limit of concurrent calls.
  *
- * @param admitted orders that have waited in the DC, and calls of remote connections; no limit
+ * @param admitted orders that the DC has already limited, and calls of remote connections; no limit
  * @param limited probes, and the orders of a DC without a ledger; up to the executor's limit
  * @param recurring recurring operations; up to {@link #MAX_RECURRING}
  */

@@ -48,8 +48,8 @@ final class EarlyMonitors {
   }
 
   /**
-   * Clears the hint that a monitor's result has answered. Returns true instead if the monitor has
-   * to run again at once, because it began before the hint and may have missed the failure.
+   * Handles the result of a monitor that a watch has triggered. Returns true if the monitor must
+   * run again at once: it began before the process ended, and may have missed that.
    */
   static boolean answered(ExecutorStepBuilder draft, RecordedResult result) {
     String id = result.order().resource();
@@ -64,7 +64,7 @@ final class EarlyMonitors {
     return again;
   }
 
-  /** Drops the hint of a monitor that will be retried soon anyway. */
+  /** Forgets that a watch has triggered this monitor, which will be retried soon anyway. */
   static void drop(ExecutorStepBuilder draft, String resource, Call monitor) {
     if (draft.state().watchedBy(resource).filter(call -> call.id() == monitor.id()).isPresent()) {
       draft.put(draft.state().watches().without(resource));
@@ -82,7 +82,7 @@ final class EarlyMonitors {
         .orElse(result);
   }
 
-  /** Updates a resource's watch when its monitor changes. Spec: MonitorsNode!GoOn. */
+  /** Starts or ends a resource's watch when its monitor changes. Spec: MonitorsNode!GoOn. */
   static void follow(ExecutorStepBuilder draft, ExecutorState before, String id) {
     Optional<Call> was = before.watchedBy(id);
     Optional<Call> is = draft.state().watchedBy(id);

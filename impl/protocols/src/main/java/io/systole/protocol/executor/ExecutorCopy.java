@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads a host's copy of the state of a remote node's executor. The host needs the copy while the
- * remote node does not answer, because the DC assumes that an order that is missing from a history
- * will never begin.
+ * Works on the copy of a remote executor's state that the connected cluster node (the host) keeps.
+ * The host needs this copy while the remote node does not answer, because the DC assumes that an
+ * order that is missing from a history will never begin.
  */
 public final class ExecutorCopy {
 
   private ExecutorCopy() {}
 
-  /** Adds an order to the copy that has been sent, and so may have begun. */
+  /** Records in {@code copy} an order that was sent to the remote node, and may have begun. */
   public static ExecutorState presuming(ExecutorState copy, OperationOrder order, long atMillis) {
     // Uses the copy's epoch: a newer epoch would drop calls that may have begun by now.
     return new ExecutorMachine()
@@ -37,8 +37,8 @@ public final class ExecutorCopy {
   }
 
   /**
-   * The results that a host has missed between two copies. An order that is missing from the newer
-   * copy never began, and is reported as cancelled.
+   * The results in {@code now} that {@code before} lacks, and that the host has missed. An order
+   * that is missing from {@code now} never began, and is reported as cancelled.
    */
   public static ImmutableList<RecordedResult> missed(ExecutorState before, ExecutorState now) {
     Stream<RecordedResult> results =
@@ -63,7 +63,7 @@ public final class ExecutorCopy {
         .sorted(Comparator.comparingLong(entry -> entry.times().changedMillis()));
   }
 
-  /** Derives the result of a call that has ended without an entry in the history. */
+  /** The result of a call that left no history: a notification, or a call that never began. */
   private static Optional<RecordedResult> end(Call call, ManagedResource now) {
     TransitionKey key = call.order().key();
     if (now.has(key) || results(now).anyMatch(entry -> entry.order().key().equals(key))) {

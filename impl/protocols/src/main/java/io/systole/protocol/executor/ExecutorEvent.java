@@ -68,19 +68,19 @@ public sealed interface ExecutorEvent {
   record Restarted(long atMillis) implements ExecutorEvent {}
 
   /**
-   * On a remote node: a new connection has begun.
+   * On a remote node: a cluster node (the host) has made a new connection.
    *
    * @param epoch the host's epoch, which is adopted even if it is less than an earlier epoch
    * @param lastCallId the greatest call id that the CIB has for this node
    */
   record Joined(Epoch epoch, long lastCallId) implements ExecutorEvent {}
 
-  /** On a host, for its copy of a remote node's state: the remote node is unreachable. */
+  /** The remote node is unreachable. Its host applies this to its copy of that node's state. */
   record ConnectionLost(long atMillis) implements ExecutorEvent {}
 
   /**
-   * As {@link Restarted}, on the host of a remote node that has no executor. The agents of the
-   * earlier process may still run there.
+   * As {@link Restarted}, but for an executor that a cluster node runs on behalf of a remote node.
+   * Agents that the earlier process started may still run on the remote node.
    */
   record Reconnected(long atMillis) implements ExecutorEvent {}
 }

@@ -58,7 +58,10 @@ public final class ExecutorInvariants {
             && all(resource.recurring().values(), again -> holds.test(state, again.call())));
   }
 
-  /** The resources to check again. Their invariants depend only on epoch and last call id. */
+  /**
+   * Keeps only the resources that need a new check: the changed ones, or all if the epoch has
+   * changed or the last call id has fallen.
+   */
   private static ExecutorState changedResources(ExecutorState before, ExecutorState after) {
     if (!after.epoch().equals(before.epoch()) || after.lastCallId() < before.lastCallId()) {
       return after;

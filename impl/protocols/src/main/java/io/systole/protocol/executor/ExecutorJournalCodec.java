@@ -48,12 +48,10 @@ public final class ExecutorJournalCodec {
         .orElseGet(() -> Element.of("resource", "id", effect.id()));
   }
 
-  /** Encodes the epoch whose orders are accepted. */
   public static Element of(RememberEpoch effect) {
     return epoch(effect.epoch());
   }
 
-  /** Encodes that an order was accepted. */
   public static Element of(RememberOrder effect) {
     return Element.of(
         "order", "key", effect.key().toString(), "id", Long.toString(effect.callId()));
@@ -88,7 +86,7 @@ public final class ExecutorJournalCodec {
     return all.build();
   }
 
-  /** The entries of some resources of {@code state}, and the id of its last call. */
+  /** Encodes the accepted orders, the last call id, and the resources {@code ids}. */
   public static ImmutableList<Element> part(ExecutorState state, Iterable<String> ids) {
     ImmutableList.Builder<Element> part = ImmutableList.builder();
     part.add(of(new RememberReceived(state.received(), state.lastCallId())));
@@ -98,7 +96,7 @@ public final class ExecutorJournalCodec {
     return part.build();
   }
 
-  /** Adds the last notification to a remote node's journal entry, for its host's copy. */
+  /** Adds the resource's last notification to an entry that a remote node sends to its host. */
   public static Element forHost(Element entry, ExecutorState state) {
     return Optional.ofNullable(entry.is("resource") ? state.resources().get(entry.id()) : null)
         .flatMap(resource -> resource.history().notified())
@@ -115,7 +113,6 @@ public final class ExecutorJournalCodec {
         epoch.coordinator().value());
   }
 
-  /** Encodes the whole set of accepted orders. */
   public static Element of(RememberReceived effect) {
     ReceivedOrders received = effect.received();
     return Element.builder("received")
@@ -170,7 +167,7 @@ public final class ExecutorJournalCodec {
     resource.history().recurring().values().forEach(e -> element.child(entry("result", e)));
     resource.history().failure().ifPresent(e -> element.child(entry("failure", e)));
     resource.started().ifPresent(order -> element.child(started(order)));
-    // An element without children means a deletion, so there is always at least this child.
+    // Always add this child, since an element without children means a deletion.
     return element.child(Element.of("end")).build();
   }
 
@@ -221,7 +218,10 @@ public final class ExecutorJournalCodec {
         .orElseThrow(() -> wrong(element, "has the claim '" + word + "'"));
   }
 
-  /** Derives the claim, which formats 1 and 2 lack. A failed demotion may stay promoted. */
+  /**
+   * Derives the claim for journal formats 1 and 2, which do not store it. After a failed demotion
+   * the resource may still be promoted.
+   */
   private static LocalClaim claimFromHistory(ManagedResource resource) {
     boolean internal = resource.agent().isFenceDevice() || resource.agent().isConnection();
     if (internal || (!resource.isHeld() && resource.started().isEmpty())) {
@@ -236,7 +236,7 @@ public final class ExecutorJournalCodec {
     return resource.running().map(Call::order).map(claim::during).orElse(claim);
   }
 
-  /** Format 1 has no {@code <started>}, so the last operation supplies the parameters. */
+  /** Fills in the start's parameters from the last operation, as journal format 1 lacks them. */
   private static ManagedResource withStartFromHistory(ManagedResource resource) {
     Optional<OperationOrder> last = resource.history().last().map(RecordedResult::order);
     boolean runs =

@@ -48,7 +48,10 @@ import java.util.Optional;
 public final class ExecutorMachine
     implements Machine<ExecutorState, ExecutorEvent, ExecutorEffect> {
 
-  /** A recurring call with a longer start delay is confirmed at once, so no DC waits. */
+  /**
+   * If a recurring call has a longer start delay, its expected result is reported at once, so that
+   * the DC does not wait for the first run.
+   */
   static final long MAX_AWAITED_DELAY_MILLIS = 30_000;
 
   @Override
@@ -108,7 +111,7 @@ public final class ExecutorMachine
     return draft.step();
   }
 
-  /** Reports the expected result in advance. The first run then reports only a change. */
+  /** Reports a recurring call's expected result in advance. Its runs report only changes. */
   static ManagedResource confirmed(ExecutorStepBuilder draft, ManagedResource resource, Call call) {
     RecordedResult entry = call.unrun(new Outcome(call.order().key().targetRc(), Outcome.DONE, ""));
     draft.act(new Tell(entry));
@@ -185,7 +188,7 @@ public final class ExecutorMachine
     return draft.step();
   }
 
-  /** A failed monitor also restarts its interval, so that the clean-up's probe runs first. */
+  /** Removes a failure. A failed monitor's timer restarts, so the clean-up's probe runs first. */
   private static void forgetFailure(
       ExecutorStepBuilder draft, ManagedResource resource, RecordedResult failure) {
     draft.put(resource.withoutFailure(failure));
@@ -233,7 +236,10 @@ public final class ExecutorMachine
     return draft.step();
   }
 
-  /** Ends earlier monitors that expect an active resource: they would report a new failure. */
+  /**
+   * After a probe has found the resource stopped, cancels the older monitors that expect it to be
+   * active. They would report a new failure.
+   */
   private static ManagedResource ceaseOutdated(
       ExecutorStepBuilder draft, ManagedResource resource, Call probe) {
     ManagedResource left = resource;
@@ -284,7 +290,8 @@ public final class ExecutorMachine
       for (Recurrence recurrence : resource.recurring().values()) {
         if (recurrence.call().id() == callId && !resource.isActive(callId)) {
           ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
-          // A first run has waited for its start-delay, so it adopts the epoch of any new DC.
+          // A first run has waited for its start-delay. The DC may have changed meanwhile, so run
+          // it under the current epoch.
           Call call = recurrence.call();
           draft.put(resource.queue(call.again() ? call : call.under(state.epoch())));
           return draft.step();
@@ -313,7 +320,7 @@ public final class ExecutorMachine
     return draft.step();
   }
 
-  /** Handles the call that was running when the previous process ended. */
+  /** Handles the call that was running when the previous executor process ended. */
   private static ManagedResource interrupted(
       ExecutorStepBuilder draft, ManagedResource resource, long atMillis) {
     if (resource.running().isEmpty()) {
@@ -326,7 +333,7 @@ public final class ExecutorMachine
     if (call.operation().canBeRepeated()) {
       Call anew = call.operation().isRecurring() ? call : call.withFailures(0);
       ManagedResource queued = resource.idle().queueFirst(anew);
-      // The call has to begin again, which is not allowed if its DC has been replaced.
+      // Repeat the call only if it has reported before, or if its DC has not been replaced.
       boolean obeyed = call.again() || call.epoch().equals(draft.state().epoch());
       return obeyed ? queued : giveUp(draft, queued, ImmutableList.of(anew), Outcome.SUPERSEDED);
     }
@@ -365,7 +372,7 @@ public final class ExecutorMachine
     for (Call call : superseded) {
       draft.act(new Tell(call.unrun(why)));
       if (call.operation().isRecurring()) {
-        // An earlier result would show the operation as recurring, so no DC would order it again.
+        // Remove its old result too. The DC would take it as still recurring, and not order it.
         left = left.cease(call.operation()).with(left.history().without(call.operation()));
       }
     }
@@ -392,7 +399,7 @@ public final class ExecutorMachine
     }
     long callId = recurrence.call().id();
     if (!recurrence.call().again()) {
-      // The DC is still waiting for the call's first result.
+      // Report the cancellation, since the DC still waits for the call's first result.
       draft.act(new Tell(recurrence.call().unrun(Outcome.CEASED)));
     }
     ManagedResource left = resource.cease(operation);

@@ -28,6 +28,6 @@ public enum ExecutorRefusal implements Refusal {
   /** No call with this id is waiting for its timer. */
   UNKNOWN_TIMER,
 
-  /** The watch that a hint came from has ended. */
+  /** A process or unit was reported as ended, but the resource is no longer watched. */
   NOT_WATCHED
 }

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  *
  * @param epoch the greatest epoch seen; orders of a lesser epoch are refused
  * @param lastCallId the greatest {@link Call#id} assigned so far
- * @param limit the most concurrent calls among those that no DC has counted against its own limit
+ * @param limit how many calls may run at once, apart from those that the DC limits itself
  * @param resources the resources by id
  */
 public record ExecutorState(
@@ -39,7 +39,6 @@ public record ExecutorState(
     }
   }
 
-  /** The number of running calls. */
   public long running() {
     return resources.queues().running();
   }
@@ -78,12 +77,12 @@ public record ExecutorState(
     return Optional.empty();
   }
 
-  /** The monitor that a hint about this resource would run; empty for an unwatched resource. */
+  /** The monitor that runs early when the resource's process ends; empty if not watched. */
   public Optional<Call> watchedBy(String resource) {
     return Optional.ofNullable(resources.get(resource)).flatMap(watches::monitor);
   }
 
-  /** The state of an executor that knows only the claims on these resources. */
+  /** A fresh state with only the claims on the resources whose ids match {@code kept}. */
   public ExecutorState onlyClaims(Predicate<String> kept) {
     ExecutorState left = initial(new Epoch(0, epoch.coordinator()), limit);
     for (ManagedResource resource : resources.values()) {
@@ -113,7 +112,6 @@ public record ExecutorState(
     return new ExecutorState(epoch, lastCallId + 1, limit, received.with(key), resources, watches);
   }
 
-  /** Sets the last call id. The next call gets a greater id. */
   public ExecutorState withLastCall(long callId) {
     return new ExecutorState(epoch, callId, limit, received, resources, watches);
   }

@@ -48,13 +48,13 @@ final class ExecutorStepBuilder {
     remember.add(new RememberEpoch(epoch));
   }
 
-  /** Accepts an order. Its call gets the state's new {@code lastCallId}. */
+  /** Accepts an order, and raises {@code lastCallId} to the id of the order's call. */
   void take(OperationOrder order) {
     state = state.took(order.key());
     remember.add(new RememberOrder(order.key(), state.lastCallId()));
   }
 
-  /** Allows an order with this key to be accepted once more. */
+  /** Forgets that this order was accepted, so that a repetition is not refused. */
   void takeAgain(TransitionKey key) {
     orderReleased |= state.received().has(key);
     state = state.with(state.received().without(key));

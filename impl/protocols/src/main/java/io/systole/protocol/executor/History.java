@@ -25,7 +25,6 @@ public record History(
   public static final History EMPTY =
       new History(Optional.empty(), ImmutableSortedMap.of(), Optional.empty());
 
-  /** A history without a notification. */
   History(
       Optional<RecordedResult> last,
       ImmutableSortedMap<OperationKey, RecordedResult> recurring,

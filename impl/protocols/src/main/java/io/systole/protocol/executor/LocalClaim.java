@@ -25,7 +25,7 @@ public enum LocalClaim {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The claim from the moment at which an operation begins. */
+  /** The claim once {@code order} has begun. A start or promotion raises it at once. */
   LocalClaim during(OperationOrder order) {
     if (!order.activates() || order.agent().isConnection()) {
       return this;
@@ -33,7 +33,7 @@ public enum LocalClaim {
     return order.operation().isStart() ? atLeastStarted() : PROMOTED;
   }
 
-  /** The claim after a result. */
+  /** The claim after a result. A stop or a demotion lowers it only if it has succeeded. */
   LocalClaim after(RecordedResult entry) {
     OperationOrder order = entry.order();
     if (entry.showsStopped() || order.agent().isFenceDevice() || order.agent().isConnection()) {
@@ -48,7 +48,7 @@ public enum LocalClaim {
         : this;
   }
 
-  /** Only a probe lowers a claim. After a failed monitor the resource may be active. */
+  /** The claim after a monitor. Only a probe lowers it: a failed resource may be active. */
   private LocalClaim afterMonitor(RecordedResult entry) {
     Outcome outcome = entry.outcome();
     boolean done = outcome.opStatus() == Outcome.DONE;

@@ -58,7 +58,7 @@ public final class LrmHistory {
     return all.build();
   }
 
-  /** The id of a failed monitor that was cancelled, unless a later call already implies that. */
+  /** The call id of a failed monitor that was then cancelled; empty if a later operation ran. */
   private static Optional<String> cancelledCall(ManagedResource resource) {
     History history = resource.history();
     return history
@@ -69,7 +69,10 @@ public final class LrmHistory {
         .map(failure -> Long.toString(failure.callId()));
   }
 
-  /** A failed demotion or stop does not show that the resource may still be promoted. */
+  /**
+   * Whether the history fails to show the claim: it has no last result, or ends with a failed
+   * operation, such as a demotion, while the resource may still be promoted.
+   */
   private static boolean hidesClaim(ManagedResource resource) {
     return resource
         .history()
@@ -110,7 +113,7 @@ public final class LrmHistory {
     return resource(order.resource(), order.agent(), ImmutableList.of(pendingEntry(entry, node)));
   }
 
-  /** A pending entry has an id of its own, so that it does not replace the last result. */
+  /** The entry of a pending operation. Its own id keeps it from replacing the last result. */
   private static Element pendingEntry(RecordedResult entry, NodeName node) {
     OperationOrder order = entry.order();
     return operation(order.resource() + "_pending_" + order.operation(), entry, node);
@@ -123,7 +126,10 @@ public final class LrmHistory {
         .orElse(resource);
   }
 
-  /** Names a guest's container, which the scheduler needs once both are deleted from the CIB. */
+  /**
+   * Adds the name of a guest node's container resource. The scheduler needs it after the guest node
+   * and the container have been deleted from the configuration.
+   */
   private static Element contained(Element resource, OperationOrder order) {
     String container = order.parameters().get(META + "container");
     return container == null ? resource : resource.with("container", container);

@@ -119,7 +119,7 @@ public record ManagedResource(
         || history.last().filter(entry -> !entry.showsStopped()).isPresent();
   }
 
-  /** Whether a waiting call will make the resource {@link #isHeld held} when it begins. */
+  /** Whether a waiting call may make the resource active; see {@link #isHeld}. */
   boolean isDue() {
     return !agent.isFenceDevice() && waiting.stream().anyMatch(ManagedResource::changes);
   }
@@ -128,7 +128,7 @@ public record ManagedResource(
     return call.operation().task() != Task.MONITOR && !call.operation().isNotification();
   }
 
-  /** Returns the order whose agent and parameters identify the resource that the node holds. */
+  /** The order with the agent and parameters under which the resource may be active here. */
   public Optional<OperationOrder> holdingOrder() {
     return started
         .or(() -> running.map(Call::order))
@@ -156,8 +156,8 @@ public record ManagedResource(
   }
 
   /**
-   * Drops the calls and the history, so that the DC probes the resource. A claim is kept with its
-   * parameters.
+   * Drops the calls and the history, so that the DC probes the resource. A claim is kept, with the
+   * parameters of the last start.
    *
    * <p>Spec: {@code OnlyClaim} of ExecutorNode and of ParametersNode.
    */
@@ -172,7 +172,6 @@ public record ManagedResource(
     return withRunning(Optional.of(call)).withUnwanted(true);
   }
 
-  /** Replaces the running call. */
   ManagedResource running(Call call) {
     return withRunning(Optional.of(call)).withUnwanted(false);
   }
@@ -215,9 +214,9 @@ public record ManagedResource(
 
   /**
    * Returns the history entry for a result. A reload is recorded as the start or promotion that led
-   * to the current role. A demotion or migration keeps the id of the call that it replaces, which
-   * proves the recovery from an older failure. A probe that finds the resource gets the start's
-   * parameters.
+   * to the current role. A demotion or migration keeps the call id of the promotion or start that
+   * it replaces, since that id proves the recovery from an older failure. A probe that finds the
+   * resource active is recorded with the parameters of the last start.
    */
   RecordedResult recorded(RecordedResult entry) {
     if (entry.order().operation().isProbe() && entry.outcome().findsActive()) {
@@ -244,7 +243,10 @@ public record ManagedResource(
         : entry;
   }
 
-  /** Whether a probe found nothing, but used other parameters than the last start. */
+  /**
+   * Whether a probe found the resource stopped, but with parameters that differ from those of the
+   * last start. The resource may then still run with the old parameters.
+   */
   boolean mayRunAsStarted(RecordedResult entry) {
     OperationOrder probe = entry.order();
     return probe.operation().isProbe()
@@ -275,8 +277,8 @@ public record ManagedResource(
   }
 
   /**
-   * Records the result of the running call. The start's parameters are dropped if a probe with them
-   * fails, since they may name a program that is gone.
+   * Records the result of the running call. The parameters of the last start are dropped if a probe
+   * with them fails, since they may name a program that is gone.
    *
    * <p>Spec: ParametersNode!Ended.
    */

@@ -20,7 +20,6 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
     }
   }
 
-  /** Returns the key of a non-recurring operation. */
   public static OperationKey once(String name) {
     return new OperationKey(name, 0);
   }
@@ -48,7 +47,7 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
             || (task() == Task.MIGRATE_TO && !ofConnection));
   }
 
-  /** Whether the resource runs with the parameters of this operation from now on. */
+  /** Whether this is a start or {@code migrate_from}, whose parameters the resource keeps. */
   public boolean isStart() {
     return task() == Task.START || task() == Task.MIGRATE_FROM;
   }
@@ -58,7 +57,6 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
     return task().reloads();
   }
 
-  /** Whether the operation is a non-recurring monitor. */
   public boolean isProbe() {
     return task() == Task.MONITOR && !isRecurring();
   }

@@ -29,22 +29,22 @@ public record OperationOrder(
   /** The timeout of an agent if the order has none. Source: the default in the reference. */
   public static final long DEFAULT_TIMEOUT_MILLIS = 20_000;
 
-  /** The parameter of {@link #lastRemoteCall}. The controller adds it. */
+  /** The parameter in which the controller passes {@link #lastRemoteCall}. */
   public static final String LAST_REMOTE_CALL = "CRM_meta_last_remote_call";
 
   /**
-   * A parameter of a recorded demotion or migration: the id of the earlier promotion or start. The
-   * executor adds the parameter, and its journal uses this name.
+   * The parameter of a recorded demotion or migration that holds the call id of the promotion or
+   * start before it. The executor adds the parameter, and its journal uses this name.
    */
   static final String REPLACED_CALL = "CRM_meta_promotion_call";
 
   /**
    * A DC with a ledger adds this parameter. It is {@code true} if the DC has counted the order
-   * against the node's limit. Agents do not receive it.
+   * against the node's limit of concurrent operations. Agents do not receive it.
    */
   public static final String ADMITTED = "CRM_meta_admitted";
 
-  /** The value of {@link #ADMITTED} from a host that runs an executor for the remote node. */
+  /** The value of {@link #ADMITTED} if a remote node's host runs the executor for it. */
   public static final String BY_HOST = "host";
 
   private static final String AS_STARTED = "CRM_meta_" + LedgerMarks.AS_STARTED;
@@ -126,7 +126,7 @@ public record OperationOrder(
     return name.startsWith("CRM_meta_") || name.equals("crm_feature_set");
   }
 
-  /** Whether the operation starts or promotes a resource, which other nodes then must not do. */
+  /** Whether the operation starts or promotes a resource that is not a fence device. */
   public boolean activates() {
     return !agent.isFenceDevice() && (operation.isStart() || operation.task() == Task.PROMOTE);
   }
@@ -136,12 +136,12 @@ public record OperationOrder(
     return known(LAST_REMOTE_CALL);
   }
 
-  /** Whether the order runs at once, because the DC has counted it against the limit. */
+  /** Whether the order runs at once, since its sender limits concurrent operations itself. */
   boolean isAdmitted() {
     return parameters.getOrDefault(ADMITTED, "").equals("true") || isAdmittedByHost();
   }
 
-  /** Whether the order comes from a host that treats a cancelled call as failed. */
+  /** Whether a remote node's host sent the order. It takes a cancelled call for a failure. */
   boolean isAdmittedByHost() {
     return parameters.getOrDefault(ADMITTED, "").equals(BY_HOST);
   }

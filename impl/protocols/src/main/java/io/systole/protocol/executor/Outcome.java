@@ -39,7 +39,7 @@ public record Outcome(
   /** {@link #opStatus} of an operation that has not ended yet. */
   public static final int PENDING = OperationRecord.PENDING;
 
-  /** Longer reasons are cut. */
+  /** The most characters of an exit reason. A longer reason is cut. */
   public static final int MAX_REASON = 1000;
 
   /** The operation has not ended yet. */
@@ -58,7 +58,7 @@ public record Outcome(
   static final Outcome NEVER_BEGUN =
       new Outcome(OcfResult.ERROR, CANCELLED, "the remote node has not begun this");
 
-  /** The order was given back, because the DC may not want it any more. */
+  /** The order waited for a call of an earlier connection; the DC may no longer want it. */
   public static final Outcome OUTDATED =
       new Outcome(OcfResult.ERROR, CANCELLED, "it has waited for a call of an earlier connection");
 
@@ -92,7 +92,7 @@ public record Outcome(
         && (opStatus != DONE || !expectation.expects(rcCode));
   }
 
-  /** Whether a user would see a failure. A probe that finds the resource has not failed. */
+  /** Whether the order has failed. A probe that finds the resource active is no failure. */
   public boolean isFailureOf(OperationOrder order) {
     return isFailure(order.key()) && !(order.operation().isProbe() && findsActive());
   }

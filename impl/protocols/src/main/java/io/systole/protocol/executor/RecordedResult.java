@@ -77,7 +77,7 @@ public record RecordedResult(long callId, OperationOrder order, Outcome outcome,
         || outcome.rcCode() == OcfResult.DEGRADED_PROMOTED;
   }
 
-  /** Returns this entry with the call id of the entry that it replaces as a parameter. */
+  /** Returns this entry with the call id of {@code replaced} added to its parameters. */
   RecordedResult after(RecordedResult replaced) {
     String call = Long.toString(replaced.callId);
     return of(
@@ -90,7 +90,7 @@ public record RecordedResult(long callId, OperationOrder order, Outcome outcome,
     return new RecordedResult(callId, order.asStartedBy(start), outcome, times);
   }
 
-  /** Returns this entry as the result of another operation. */
+  /** Returns this entry under another operation name, such as {@code start} for a reload. */
   RecordedResult as(String operation) {
     return of(OperationKey.once(operation), order.parameters());
   }

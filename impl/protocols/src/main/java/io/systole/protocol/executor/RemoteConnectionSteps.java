@@ -13,8 +13,9 @@ final class RemoteConnectionSteps {
   private RemoteConnectionSteps() {}
 
   /**
-   * Begins a connection. Only the claims, with their parameters, and the running calls are kept. A
-   * running call still blocks its resource's next call, and its result changes only the claim.
+   * Handles a new connection to this remote node. Only the claims, with the start's parameters, and
+   * the running calls are kept. A running call still blocks its resource's next call, and its
+   * result changes only the claim.
    *
    * <p>Spec: ExecutorNode!Joined.
    */
@@ -36,9 +37,9 @@ final class RemoteConnectionSteps {
   }
 
   /**
-   * Returns waiting orders to the DC after a call of an earlier connection has ended. The DC did
-   * not know of that call, so it could not hold the orders back, or withdraw them when maintenance
-   * began. The DC now decides again.
+   * Cancels the orders that waited behind a call of an earlier connection, once that call has
+   * ended. The DC did not know of that call, so it could neither hold the orders back nor withdraw
+   * them when maintenance began. The DC now decides again.
    *
    * <p>Spec: ExecutorNode!Ended.
    */
@@ -51,7 +52,7 @@ final class RemoteConnectionSteps {
     return ExecutorMachine.giveUp(draft, resource, changes, Outcome.OUTDATED);
   }
 
-  /** Fails each open order instead of cancelling it: it may have begun on the remote node. */
+  /** Handles a lost connection. Open orders fail, since they may have begun on the remote node. */
   static Step<ExecutorState, ExecutorEffect> lost(ExecutorState state, long atMillis) {
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
     for (ManagedResource resource : state.resources().values()) {

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  */
 final class Reprobes {
 
-  /** The key of reprobes, which no DC awaits. Like any probe, it expects "not running". */
+  /** The transition key of reprobes, which no DC awaits. It expects "not running". */
   private static final TransitionKey KEY =
       new TransitionKey(0, 0, OcfResult.NOT_RUNNING, "00000000-0000-0000-0000-000000000000");
 
@@ -34,7 +34,7 @@ final class Reprobes {
   static ManagedResource reprobed(
       ExecutorStepBuilder draft, ManagedResource resource, long atMillis) {
     Optional<RecordedResult> last = resource.history().last();
-    // Fence devices and connections exist only in the executor, so nothing else changes them.
+    // Fence devices and connections need no reprobe: they exist only inside the executor.
     boolean internal = resource.agent().isFenceDevice() || resource.agent().isConnection();
     if (internal || last.flatMap(RecordedResult::shownState).isEmpty()) {
       return resource;
@@ -43,7 +43,7 @@ final class Reprobes {
     boolean ordered = Iterables.any(resource.active(), Reprobes::showsState);
     if (entry.showsStopped() && mayBeForgotten(resource, entry)) {
       if (!ordered) {
-        // The result may never have reached the controller, which then repeats the order.
+        // The controller may have missed the result and repeat the order, so accept it again.
         draft.takeAgain(entry.order().key());
       }
       return resource.with(History.EMPTY);
@@ -57,8 +57,9 @@ final class Reprobes {
   }
 
   /**
-   * Keeps a call running whose agent may still run on a remote node. Failing the call would make
-   * the DC order a stop, which would wait in a queue on that node and could not be withdrawn.
+   * Lets an interrupted call count as running while its agent may still run on a remote node. If
+   * the call failed now, the DC would order a stop. That stop would wait in a queue on the remote
+   * node, and could not be withdrawn.
    */
   static ManagedResource await(ExecutorStepBuilder draft, ManagedResource resource) {
     Call call = resource.running().orElseThrow();
@@ -66,7 +67,10 @@ final class Reprobes {
     return resource;
   }
 
-  /** Handles a reprobe's result. A monitor, if any, reports a difference, as a failure. */
+  /**
+   * Handles a reprobe's result. If it contradicts the history, the resource's monitors run at once
+   * and report a failure. Without monitors, the reprobe's result is reported.
+   */
   static void ended(ExecutorStepBuilder draft, ManagedResource resource, RecordedResult found) {
     boolean news =
         found.outcome().opStatus() != Outcome.NOT_CONNECTED
@@ -91,7 +95,7 @@ final class Reprobes {
     }
   }
 
-  /** The stop of an active resource does not wait for a reprobe, which may hang. */
+  /** Cancels an active resource's reprobe, which may hang, so that the stop need not wait. */
   static ManagedResource beforeStop(ExecutorStepBuilder draft, ManagedResource resource) {
     if (resource.history().last().filter(RecordedResult::showsStopped).isPresent()) {
       return resource;
@@ -107,7 +111,10 @@ final class Reprobes {
     return !call.operation().isRecurring() && !call.operation().isNotification();
   }
 
-  /** A remote node's executor must not forget, since the CIB keeps all that it has reported. */
+  /**
+   * Whether the history of a stopped resource may be dropped. It never may on a remote node, since
+   * the CIB keeps all results that such a node has reported.
+   */
   private static boolean mayBeForgotten(ManagedResource resource, RecordedResult last) {
     return resource.history().failure().isEmpty()
         && resource.recurring().isEmpty()

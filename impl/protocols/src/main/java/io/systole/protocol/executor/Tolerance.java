@@ -29,7 +29,7 @@ final class Tolerance {
             || (watches.evidence(resource.id()).isEmpty() && countsAsGood(resource, call)));
   }
 
-  /** Schedules the retry. Only a recurring call lets other calls run meanwhile. */
+  /** Schedules the retry of a failed call. Meanwhile a non-recurring call blocks the resource. */
   static void tryAgain(ExecutorStepBuilder draft, ManagedResource resource, RecordedResult result) {
     Call call = resource.running().orElseThrow();
     long failures = call.failures() + 1;
@@ -77,8 +77,9 @@ final class Tolerance {
   }
 
   /**
-   * Whether a monitor may be shown as successful. A tolerated first run is confirmed with the
-   * expected result, which must neither end a failure nor show the resource as stopped.
+   * Whether a failing monitor may be shown as successful while it is retried. On its first run the
+   * expected result is reported instead, which must neither hide an earlier failure nor show the
+   * resource as stopped.
    */
   private static boolean countsAsGood(ManagedResource resource, Call call) {
     OperationOrder order = call.order();
@@ -88,7 +89,7 @@ final class Tolerance {
         .orElseGet(() -> order.key().targetRc() != OcfResult.NOT_RUNNING && !isFailed(resource));
   }
 
-  /** Whether the history ends with a real failure, not a probe that found the resource. */
+  /** Whether the history ends with a failure other than a probe that found the resource active. */
   private static boolean isFailed(ManagedResource resource) {
     return resource.history().endsWithFailure()
         && resource

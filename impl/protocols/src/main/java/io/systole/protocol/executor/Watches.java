@@ -26,8 +26,8 @@ public record Watches(ImmutableSortedSet<String> wanted, TreePMap<String, Hint> 
   public record Hint(String evidence, boolean missed) {}
 
   /**
-   * The monitor that a hint would run: the most frequent monitor that last found the resource
-   * active, as expected. Empty if the resource is not watched. Spec: MonitorsNode!IsWatched.
+   * The monitor that runs early when the resource's process ends: the most frequent one that last
+   * found it active, as expected. Empty if not watched. Spec: MonitorsNode!IsWatched.
    */
   Optional<Call> monitor(ManagedResource resource) {
     if (!wanted.contains(primitive(resource.id()))) {

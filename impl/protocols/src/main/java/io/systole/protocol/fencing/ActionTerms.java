@@ -33,7 +33,6 @@ public record ActionTerms(Duration timeout, int attempts, boolean configured) {
     return configured ? this : new ActionTerms(operation.orElse(timeout), attempts, false);
   }
 
-  /** Returns these settings with the timeout reduced by {@code spent}. */
   ActionTerms after(Duration spent) {
     return new ActionTerms(timeout.minus(spent), attempts, configured);
   }

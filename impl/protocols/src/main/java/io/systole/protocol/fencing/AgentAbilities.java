@@ -21,7 +21,6 @@ public record AgentAbilities(
   public static final AgentAbilities UNKNOWN =
       new AgentAbilities(ImmutableSortedMap.of(), ImmutableSortedSet.of(), ImmutableSortedSet.of());
 
-  /** Abilities of agents whose {@code on} any node can run. */
   public AgentAbilities(
       ImmutableSortedMap<String, ImmutableSortedSet<String>> actions,
       ImmutableSortedSet<String> unfencing) {
@@ -34,8 +33,8 @@ public record AgentAbilities(
   }
 
   /**
-   * Whether the agent's devices switch power. Unlike {@link #can}, this is false for unknown
-   * metadata: a node that gets its storage back while it is still running can destroy data.
+   * Whether the agent's devices switch power rather than storage. Unlike {@link #can}, this is
+   * false for unknown metadata: a running node that gets its storage back can destroy data.
    */
   boolean switchPower(String agent) {
     return actions.containsKey(agent) && !unfencing.contains(agent);

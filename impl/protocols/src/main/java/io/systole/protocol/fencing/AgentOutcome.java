@@ -2,7 +2,6 @@ package io.systole.protocol.fencing;
 
 /** The outcome of one run of an agent. */
 public enum AgentOutcome {
-  /** The agent reported success. */
   SUCCEEDED,
   /** The agent reported a failure, or could not be run. */
   FAILED,

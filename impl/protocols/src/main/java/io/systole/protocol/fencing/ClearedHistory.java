@@ -17,7 +17,7 @@ public record ClearedHistory(ImmutableSortedSet<OperationId> cleared) {
   /** The empty list of a fencer that has just started. */
   public static final ClearedHistory NONE = new ClearedHistory(ImmutableSortedSet.of());
 
-  /** The history keeps no more operations than this, so the list needs no more. */
+  /** The most cleared operations that are remembered. The history itself keeps no more. */
   private static final int MAX_COUNT = FencingHistory.MAX_RECORDS;
 
   /** Returns the history without the cleared records. */

@@ -21,12 +21,12 @@ public record Conclusion(
   /** The prefix of the reason if the operation has timed out. */
   public static final String TIME_OVER = "no success in time, ";
 
-  /** Longer reasons are cut. */
+  /** The most characters of a reason. A longer reason is cut. */
   public static final int MAX_REASON = 500;
 
   /**
-   * The originator's decision outranks an outcome that other nodes only presume. The other keys
-   * make the order total.
+   * Ranks by status first, so that the originator's decision beats {@code LOST}, which other nodes
+   * only presume. The other keys make the order total.
    */
   private static final Comparator<Conclusion> ORDER =
       Comparator.comparing(Conclusion::status)

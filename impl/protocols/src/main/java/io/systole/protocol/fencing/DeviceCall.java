@@ -16,7 +16,7 @@ public record DeviceCall(
     int attemptsLeft,
     CallStatus status) {
 
-  /** An agent is retried only if a third of its time is left, similar to Pacemaker's rule. */
+  /** An agent is retried only if a third of its timeout is left, similar to Pacemaker's rule. */
   private static final int LEAST_SHARE = 3;
 
   /** The progress of a call on the executing fencer. */
@@ -28,7 +28,6 @@ public record DeviceCall(
     /** The call waits until fewer agents of its device are running. */
     record Queued() implements CallStatus {}
 
-    /** The agent runs. */
     record Running() implements CallStatus {}
 
     /** The call has ended. It is kept so that a repeated request gets the same answer. */

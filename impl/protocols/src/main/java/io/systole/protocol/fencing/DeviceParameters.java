@@ -113,7 +113,7 @@ record DeviceParameters(ImmutableSortedMap<String, String> all) {
     return new DelayRange(within(one.orElse(Duration.ZERO), max), max, byNode.buildOrThrow());
   }
 
-  /** A delay is not longer than {@code pcmk_delay_max}, if that is set. */
+  /** Limits a delay to {@code pcmk_delay_max}, or to {@code LONGEST} if that is not set. */
   private static Duration within(Duration delay, Duration max) {
     Duration most = max.isZero() ? LONGEST : max;
     return delay.compareTo(most) > 0 ? most : delay;

@@ -37,7 +37,7 @@ final class DeviceQueryHandler {
         .step();
   }
 
-  /** Makes the operation the leader for its target and action, unless there is a leader. */
+  /** Makes the operation the one that others with its target and action wait for, if none is. */
   private static FencingState leading(FencingState state, FencingRecord operation) {
     return state.leading().containsKey(operation.aim())
         ? state
@@ -68,8 +68,9 @@ final class DeviceQueryHandler {
   }
 
   /**
-   * Whether the device's agent must be asked before the reply. For unfencing it must be known which
-   * devices unfence: a power switch used in their place would succeed and change nothing.
+   * Whether the device's agent must be asked before this node replies to a query. For {@code on} it
+   * must be known whether the device unfences: a power switch that is used instead of a storage
+   * switch would succeed and change nothing.
    */
   private static boolean mustAsk(FenceDevice device, Aim aim) {
     boolean unknown =

@@ -45,7 +45,7 @@ final class DeviceSequencer {
             ImmutableSortedMap.of(state.self(), ImmutableList.of(offer))));
   }
 
-  /** Requests the next device, or ends the operation. Spec: {@code Fencing!SendExecute}. */
+  /** Uses the next device, or ends the fencing. Spec: {@code Fencing!SendExecute}. */
   private static PartialStep next(FencingState state, Round round, Progress progress) {
     Optional<Epoch> stale = authority(round, progress).filter(state::isStale);
     if (stale.isPresent()) {
@@ -83,7 +83,7 @@ final class DeviceSequencer {
                 : PartialStep.to(s, new Multicast(execute(ordered, executing))));
   }
 
-  /** No device is left for the present step. */
+  /** Without a device for this step, skips it if optional, else tries the next level or fails. */
   private static PartialStep nothingLeft(FencingState state, Round round, Progress progress) {
     if (!progress.step().required()) {
       return stepDone(state, round, progress.stepDone());
@@ -183,7 +183,7 @@ final class DeviceSequencer {
         : next(state, round, executing.progress().failed(executing.attempt(), reason));
   }
 
-  /** Continues in a new view: repeats the request, or fails the attempt if the peer left. */
+  /** After a view change, sends {@code Execute} again, or fails the attempt if the peer left. */
   static PartialStep resume(FencingState state, Executing executing) {
     Round round = state.rounds().get(executing.call().operation());
     if (round == null || !round.phase().equals(executing)) {
@@ -194,7 +194,7 @@ final class DeviceSequencer {
         : failed(state, round, executing, "the peer was lost");
   }
 
-  /** Repeats the requests to a peer that may have restarted. Duplicates do no harm. */
+  /** Sends {@code Execute} again to a peer that may have restarted. Duplicates do no harm. */
   static PartialStep repeatTo(FencingState state, NodeName peer) {
     return PartialStep.to(state)
         .thenForEach(

@@ -48,7 +48,6 @@ public record FenceDevice(
           OptionValues.NONE.integer(FencingOption.OFF_RETRIES),
           false);
 
-  /** A device that does no unfencing. */
   public FenceDevice(
       String id,
       String agent,
@@ -94,12 +93,10 @@ public record FenceDevice(
         true);
   }
 
-  /** Returns this device marked as running on this node, or as not running. */
   public FenceDevice verified(boolean newVerified) {
     return withVerified(newVerified);
   }
 
-  /** Returns this device restricted to the given actions. */
   public FenceDevice only(FencingAction... able) {
     ImmutableSortedSet<FencingAction> kept = ImmutableSortedSet.copyOf(able);
     ImmutableSortedMap.Builder<FencingAction, ActionTerms> left = ImmutableSortedMap.naturalOrder();

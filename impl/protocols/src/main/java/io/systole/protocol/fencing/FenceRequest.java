@@ -28,7 +28,7 @@ public record FenceRequest(
     boolean isEarly,
     @OmittedIfEmpty Optional<String> boot) {
 
-  /** A request that names no boot yet. */
+  /** A request without the target's boot id, which {@code against} adds. */
   public FenceRequest(
       long handle,
       String client,

@@ -29,7 +29,7 @@ public final class FencingConfigurationReader {
 
   private FencingConfigurationReader() {}
 
-  /** Reads a configuration without reporting its mistakes again. */
+  /** Reads a configuration, and ignores its mistakes instead of reporting them. */
   public static FencingConfiguration read(Element devices, AgentAbilities abilities) {
     return read(devices, abilities, mistake -> {});
   }

@@ -24,14 +24,12 @@ public sealed interface FencingEvent {
   /** A message arrived in agreed order, possibly from this node. */
   record MessageDelivered(NodeName sender, FencingMessage message) implements FencingEvent {}
 
-  /** A timer has expired. */
   record TimerFired(FencingTimer timer) implements FencingEvent {}
 
   /** An agent that this fencer started has ended, after running for {@code took}. */
   record AgentFinished(CallId call, AgentOutcome outcome, String reason, Duration took)
       implements FencingEvent {
 
-    /** An agent that took no time. */
     public AgentFinished(CallId call, AgentOutcome outcome, String reason) {
       this(call, outcome, reason, Duration.ZERO);
     }

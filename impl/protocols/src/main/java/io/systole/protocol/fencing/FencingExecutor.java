@@ -129,7 +129,10 @@ final class FencingExecutor {
         .step();
   }
 
-  /** A result for this node's own request needs no message. Spec: {@code FencingNode!Report}. */
+  /**
+   * Reports an agent's result to the originator, without a message if that is this node. Spec:
+   * {@code FencingNode!Report}.
+   */
   private static PartialStep report(FencingState state, Executed answer) {
     return DeviceSequencer.answered(state, state.self(), answer)
         .orElseGet(() -> PartialStep.to(state, new Multicast(answer)));
@@ -155,7 +158,7 @@ final class FencingExecutor {
     return state.history().hasEnded(call.id().operation());
   }
 
-  /** The other pending operations with this aim. Their requests precede the agent's end. */
+  /** The other pending operations with this target and action, which a success also serves. */
   private static ImmutableSortedSet<OperationId> covered(FencingState state, DeviceCall call) {
     OperationId id = call.id().operation();
     Optional<Aim> aim = state.history().record(id).map(FencingRecord::aim);

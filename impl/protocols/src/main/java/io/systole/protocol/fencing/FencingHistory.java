@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  */
 public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> records) {
 
-  /** Older operations are forgotten. */
+  /** The most operations that a history keeps. The oldest are dropped first. */
   public static final int MAX_RECORDS = 500;
 
   public static final FencingHistory EMPTY = new FencingHistory(ImmutableSortedMap.of());
@@ -44,7 +44,6 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
     return other.records.isEmpty() ? this : merge(other.records.values());
   }
 
-  /** Returns this history merged with one more record. */
   public FencingHistory plus(FencingRecord record) {
     return merge(ImmutableList.of(record));
   }
@@ -57,7 +56,7 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** Returns the conclusion for an operation whose originator is gone. */
+  /** The conclusion {@code LOST}, for an operation whose requesting fencer is gone. */
   static Conclusion lost(NodeName originator, long nowMillis) {
     return new Conclusion(
         FencingStatus.LOST,
@@ -80,9 +79,9 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
   }
 
   /**
-   * Whether a fencing may explain why the node is missing in this epoch: a fencing is pending, or
-   * has succeeded in the previous epoch or later. A reboot must not undo an administrator's {@code
-   * off}.
+   * Whether a fencing may explain why the node is missing in this epoch: one is pending, or has
+   * succeeded in the previous epoch or later. The node must then not be rebooted, since that could
+   * undo an administrator's {@code off}.
    */
   public boolean explainsLoss(NodeName node, Epoch epoch) {
     return records.values().stream()

@@ -72,9 +72,9 @@ final class FencingHistoryHandler {
   }
 
   /**
-   * Whether an operation of this node's previous process is still pending in the histories of
-   * others. A peer that learns of it only after this fencer's history has arrived would wait for
-   * its end for the whole view. So the history must be sent again.
+   * Whether an operation that this fencer's previous process began is still pending. This fencer
+   * must then send its history again. A peer that learned of the operation only after the first
+   * history would otherwise wait for its end until the view changes.
    */
   private static boolean hasOldOfOurs(FencingState state) {
     return !state.history().pending(r -> isOf(r, state.self(), state.incarnation())).isEmpty();
@@ -107,8 +107,8 @@ final class FencingHistoryHandler {
   }
 
   /**
-   * Returns the records that were pending or presumed lost and now have a better conclusion. A
-   * presumption that differs only in its time does not count.
+   * Returns the known operations whose status or executor has changed: they were pending or
+   * presumed lost before. A change of only the time or the reason does not count.
    */
   private static ImmutableList<FencingRecord> news(FencingHistory before, FencingHistory after) {
     return after.records().values().stream()
@@ -166,7 +166,7 @@ final class FencingHistoryHandler {
         .then(FencingHistoryHandler::tidy);
   }
 
-  /** Removes the operations that have ended from the leaders. */
+  /** Removes the operations that have ended from {@code FencingState.leading}. */
   private static FencingState unled(FencingState state) {
     return state.withLeading(
         ImmutableSortedMap.copyOf(Maps.filterValues(state.leading(), state.history()::isPending)));

@@ -116,7 +116,7 @@ public final class FencingInvariants {
                 || running(state, call.device()) <= call.device().actionLimit());
   }
 
-  /** Only runs under the same settings are compared: a limit may be lowered while agents run. */
+  /** Counts the device's agents that run with these settings, as a limit may be lowered later. */
   private static long running(FencingState state, FenceDevice device) {
     return state.calls().values().stream()
         .filter(c -> c.isRunning() && c.device().equals(device))

@@ -18,7 +18,6 @@ public record FencingLevel(ImmutableList<String> devices) {
   /** The most levels that one target may have. */
   public static final int MAX_LEVELS = 9;
 
-  /** Parses a comma-separated list of device ids. */
   public static FencingLevel of(String devices) {
     return new FencingLevel(ImmutableList.copyOf(IDS.split(devices)));
   }

@@ -57,7 +57,6 @@ public sealed interface FencingMessage {
   record Result(FencingRecord record, ImmutableSortedSet<OperationId> covered, boolean byHand)
       implements FencingMessage {
 
-    /** A result that no administrator has confirmed by hand. */
     public Result(FencingRecord record, ImmutableSortedSet<OperationId> covered) {
       this(record, covered, false);
     }

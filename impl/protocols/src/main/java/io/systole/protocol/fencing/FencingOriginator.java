@@ -29,7 +29,7 @@ import java.util.Optional;
 /** The originator's side of a round: opens it, queries peers, decides. See {@link RoundPhase}. */
 final class FencingOriginator {
 
-  /** Replies are awaited no longer than this, and no longer than the client's own timeout. */
+  /** The longest wait for replies to a query, unless the client's timeout is shorter. */
   static final Duration QUERY_LIMIT = Duration.ofSeconds(20);
 
   private FencingOriginator() {}
@@ -74,7 +74,8 @@ final class FencingOriginator {
   }
 
   /**
-   * Runs the device and notifies the peers, who need not reply. Spec: {@code FencingNode!TryOwn}.
+   * Uses this node's device at once, and announces the operation to the peers, who need not reply.
+   * Spec: {@code FencingNode!TryOwn}.
    */
   private static PartialStep beginAlone(FencingState state, Round round, FenceDevice device) {
     FencingRecord operation = round.operation();
@@ -106,7 +107,7 @@ final class FencingOriginator {
         waiting);
   }
 
-  /** Ends this node's rounds that an administrator's confirmation covers. */
+  /** Ends this node's fencings of a target that an administrator has confirmed to be off. */
   static PartialStep doneByHand(FencingState state, Result result) {
     Optional<Conclusion> done = result.record().conclusion().filter(_ -> result.byHand());
     return done.isEmpty()
@@ -137,7 +138,7 @@ final class FencingOriginator {
         : SortedCollections.without(members, aim.target());
   }
 
-  /** The originator's own attempt has failed. Spec: {@code FencingNode!AskPeers}. */
+  /** Queries the peers after this node's device failed. Spec: {@code FencingNode!AskPeers}. */
   static PartialStep askPeers(FencingState state, Round round) {
     return leavePhase(state, round)
         .and(new StartTimer(new RoundTimer(round.id()), round.request().timeout()))
@@ -153,13 +154,13 @@ final class FencingOriginator {
     }
     Round round = announced.get();
     OperationId leader = state.leading().getOrDefault(round.aim(), round.id());
-    // After a partition, peers may disagree on the leader. Two rounds that followed each other
-    // would both time out, so a round only follows an older round.
+    // After a partition, peers may disagree on which operation came first. Two operations that
+    // waited for each other would both time out, so wait only for an older one.
     if (leader.compareTo(round.id()) < 0) {
       return PartialStep.to(state.with(round.in(new Following(leader))));
     }
     if (query.expected().isEmpty()) {
-      // After a failed own attempt, the query that asks the peers is still on its way.
+      // If this node's own device has failed, wait: a second query to the peers is on its way.
       return round.own().isPresent()
           ? PartialStep.to(state)
           : begin(state, round, ImmutableSortedMap.of());
@@ -205,7 +206,7 @@ final class FencingOriginator {
     return giveTime(state, round, offers).then(s -> DeviceSequencer.begin(s, round, offers));
   }
 
-  /** Restarts the round's timer with the time that the offered devices need. */
+  /** Restarts the fencing's timer with the time that the offered devices need. */
   private static PartialStep giveTime(
       FencingState state, Round round, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     Duration time = OperationTimeout.of(round.request(), offers);
@@ -244,9 +245,9 @@ final class FencingOriginator {
   }
 
   /**
-   * The originator's decision on a round.
+   * The originator's decision on how a fencing has ended.
    *
-   * @param covered other operations that a success serves
+   * @param covered other operations against the target that count as successful too
    */
   record Verdict(Conclusion conclusion, ImmutableSortedSet<OperationId> covered) {}
 
@@ -256,7 +257,7 @@ final class FencingOriginator {
         ImmutableSortedSet.of());
   }
 
-  /** Continues the rounds that followed an operation which has now ended. */
+  /** Continues the fencings that waited for the operation of {@code result}. */
   static PartialStep leaderEnded(FencingState state, Result result) {
     OperationId leader = result.record().id();
     return PartialStep.to(state)
@@ -287,7 +288,7 @@ final class FencingOriginator {
             result.covered()));
   }
 
-  /** Announces again the rounds whose leading operation has ended without a result. */
+  /** Queries the peers again for fencings that waited for an operation that is now lost. */
   static PartialStep leadersLost(FencingState state) {
     return PartialStep.to(state)
         .thenForEach(

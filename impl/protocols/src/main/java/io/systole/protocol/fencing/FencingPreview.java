@@ -29,7 +29,6 @@ public final class FencingPreview {
   public record Level(
       ImmutableList<String> devices, ImmutableList<Order> orders, Optional<String> missing) {
 
-    /** Whether the level can fence the node. */
     public boolean isPossible() {
       return missing.isEmpty();
     }

@@ -35,7 +35,7 @@ public record FencingRecord(
     client = client.length() > MAX_CLIENT ? client.substring(0, MAX_CLIENT) : client;
   }
 
-  /** A record that names no boot. */
+  /** A record without the target's boot id. */
   public FencingRecord(
       OperationId id,
       Aim aim,
@@ -84,8 +84,8 @@ public record FencingRecord(
   }
 
   /**
-   * Merges the conclusions of two records. The other fields are set by the originator and never
-   * change, but an older version drops the boot.
+   * Merges two records of one operation. They can differ only in the conclusion, and in the boot
+   * id, which an older release drops.
    */
   FencingRecord merge(FencingRecord other) {
     Optional<Conclusion> merged =

@@ -86,10 +86,7 @@ public record FencingState(
     return Optional.ofNullable(calls.get(id));
   }
 
-  /**
-   * Returns the history, plus the decisions that were reported to a client but not yet to the
-   * peers.
-   */
+  /** The history, plus the successes that a client already knows but the peers do not yet. */
   public FencingHistory historyAsTold() {
     FencingHistory told = history;
     for (Round round : rounds.values()) {

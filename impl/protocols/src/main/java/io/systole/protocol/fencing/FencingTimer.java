@@ -9,7 +9,7 @@ public sealed interface FencingTimer {
   /** The longest that an originator waits for a peer to execute. */
   record ExecuteTimer(CallId call) implements FencingTimer {}
 
-  /** The longest that a round may take: the client's timeout, extended for the devices. */
+  /** The limit for a whole fencing: the client's timeout, extended for the devices. */
   record RoundTimer(OperationId operation) implements FencingTimer {}
 
   /** The delay before the executing peer runs a call. */

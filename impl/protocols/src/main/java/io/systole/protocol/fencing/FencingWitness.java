@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The successful fencings that are still valid for one fencer: it saw them begin, and the target's
+ * The successful fencings that this fencer can still rely on: it saw them begin, and the target's
  * fencer has not joined since. The dates in the history are not used.
  *
  * <p>Specified in {@code spec/witness}.
  *
  * @param watched the targets of pending operations. One run of an agent can serve several
- *     operations, so all count from the start of the first.
+ *     operations, so all operations against a target count from the start of the first.
  * @param valid the last success of each target
  */
 public record FencingWitness(
@@ -97,7 +97,7 @@ public record FencingWitness(
       }
     }
     watches.keySet().removeIf(target -> !isPending(after, target));
-    // The targets need not be nodes, so only the history bounds their number.
+    // Drop successes that have left the history. Any name can be a target, so they could pile up.
     successes.values().removeIf(one -> after.record(one.record().id()).isEmpty());
     return of(watches, successes);
   }

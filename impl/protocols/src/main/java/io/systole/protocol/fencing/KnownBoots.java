@@ -31,7 +31,7 @@ public record KnownBoots(
         ImmutableSortedMap.of(self, boot), ImmutableSortedSet.of(), ImmutableSortedSet.of());
   }
 
-  /** The id of the boot that a fencing of the node would end now. */
+  /** The node's current boot id, which a fencing would record; {@code UNKNOWN} if not known. */
   public String of(NodeName node) {
     return awaited.contains(node) ? UNKNOWN : boots.getOrDefault(node, UNKNOWN);
   }
@@ -47,7 +47,7 @@ public record KnownBoots(
     return builder.build();
   }
 
-  /** Adopts the boot ids in a member's {@code <history>}, for that member and absent nodes. */
+  /** Takes over the boot ids in a {@code <history>}: the sender's, and those of absent nodes. */
   public KnownBoots after(NodeName sender, Element history) {
     Map<NodeName, String> all = new TreeMap<>(boots);
     all.remove(sender);

@@ -24,7 +24,7 @@ public record MissedFencing(String boot, Optional<Epoch> first) {
     return new MissedFencing(boot, Optional.empty());
   }
 
-  /** Records the first epoch, once the fencer has seen one. */
+  /** Records the fencer's epoch as {@code first}, unless that is already set. */
   public MissedFencing in(FencingState state) {
     return first.isPresent() ? this : new MissedFencing(boot, state.surroundings().epoch());
   }

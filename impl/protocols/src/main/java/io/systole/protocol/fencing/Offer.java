@@ -21,7 +21,6 @@ public record Offer(
     boolean unfences,
     ImmutableSortedMap<FencingAction, Duration> budgets) {
 
-  /** The offer of a device that does not have to unfence joining nodes. */
   public Offer(
       String device,
       int priority,
@@ -37,8 +36,8 @@ public record Offer(
   }
 
   /**
-   * Builds a device's offer for an operation. Only a request for {@code on} lets a node use its
-   * storage again; a reboot does not.
+   * Builds a device's offer for an operation. A storage switch offers {@code on} only if that is
+   * the requested action, since a reboot must not give the node its storage back.
    *
    * @param self the peer that makes the offer
    */

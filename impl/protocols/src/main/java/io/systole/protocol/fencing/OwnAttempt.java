@@ -36,7 +36,7 @@ public record OwnAttempt(Attempt attempt, String trouble) {
         && state.calls().size() < FencingState.MAX_CALLS;
   }
 
-  /** The one device with the highest priority, if it runs here and lists the target. */
+  /** The device that alone has the highest priority, if it runs here and lists the target. */
   private static Optional<FenceDevice> best(FencingState state, Aim aim) {
     ImmutableList<FenceDevice> rivals =
         state.configuration().devices().values().stream()

@@ -12,7 +12,6 @@ record PartialStep(FencingState state, ImmutableList<FencingEffect> effects) {
     return new PartialStep(state, ImmutableList.copyOf(effects));
   }
 
-  /** Appends effects. */
   PartialStep and(FencingEffect... more) {
     return new PartialStep(
         state, ImmutableList.<FencingEffect>builder().addAll(effects).add(more).build());
@@ -26,7 +25,6 @@ record PartialStep(FencingState state, ImmutableList<FencingEffect> effects) {
         ImmutableList.<FencingEffect>builder().addAll(effects).addAll(following.effects).build());
   }
 
-  /** Changes the state without adding effects. */
   PartialStep change(UnaryOperator<FencingState> change) {
     return new PartialStep(change.apply(state), effects);
   }

@@ -47,9 +47,9 @@ public record Progress(
   }
 
   /**
-   * Unfencing uses each device that can cut the node off, regardless of levels: one device that
-   * stays closed keeps the node from its data. If only the node itself may use a device and has not
-   * replied, the operation fails. (Spec: {@code Fencing!Gates}.)
+   * The steps of a level. Unfencing ignores levels and uses each device that can cut the node off,
+   * since any one of them can keep the node from its data. It fails if only the target may use a
+   * device and has not replied. (Spec: {@code Fencing!Gates}.)
    */
   private static ImmutableList<PlanStep> steps(
       Aim aim, FencingLevel level, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
@@ -82,17 +82,15 @@ public record Progress(
     return steps.getFirst();
   }
 
-  /** Counts one more device call. */
   Progress called() {
     return withCalls(calls + 1);
   }
 
-  /** Moves on to the next step. */
   Progress stepDone() {
     return withSteps(steps.subList(1, steps.size()));
   }
 
-  /** Records a success. Only operations that each success serves stay covered. */
+  /** Records a device's success. An operation stays covered only if every success served it. */
   Progress serving(ImmutableSortedSet<OperationId> served) {
     ImmutableSortedSet<OperationId> all =
         covered.map(c -> SortedCollections.only(c, served::contains)).orElse(served);
@@ -104,7 +102,6 @@ public record Progress(
     return called().failed(own.attempt(), own.trouble());
   }
 
-  /** Records a failed attempt. */
   Progress failed(Attempt attempt, String reason) {
     return withTried(SortedCollections.with(tried, attempt)).withTrouble(attempt + ": " + reason);
   }

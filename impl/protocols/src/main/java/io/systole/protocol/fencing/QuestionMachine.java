@@ -44,7 +44,6 @@ public record QuestionMachine(NodeName self)
   /** An answer or a refusal has arrived. */
   public record AnswerDelivered(String number, NodeName sender) implements Event {}
 
-  /** The commands to the shell. */
   public sealed interface Effect {}
 
   /** Answer the question on this node. */
@@ -71,7 +70,7 @@ public record QuestionMachine(NodeName self)
     };
   }
 
-  /** The first other node that can be asked. */
+  /** Another node whose fencer accepts questions: the one with the least name. */
   public Optional<NodeName> anyOther(State state) {
     return state.members().stream().filter(node -> !node.equals(self)).findFirst();
   }

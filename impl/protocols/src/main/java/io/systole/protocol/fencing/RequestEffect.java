@@ -10,10 +10,9 @@ public sealed interface RequestEffect {
   /** Start or restart the request's timer; {@code WaitEnded} follows. */
   record StartTimer(long handle, Duration after) implements RequestEffect {}
 
-  /** Stop the timer of the request. */
   record CancelTimer(long handle) implements RequestEffect {}
 
-  /** Report {@code WaitEnded} at once, with the fencer's state after the earlier effects. */
+  /** Report {@code WaitEnded} without a delay, once the earlier effects are carried out. */
   record Resume(long handle) implements RequestEffect {}
 
   /** Send the request to a peer; {@code PeerAnswered} or {@code PeerFailed} may follow. */

@@ -30,7 +30,10 @@ import java.util.function.Function;
  */
 public final class RequestMachine implements Machine<RequestState, RequestEvent, RequestEffect> {
 
-  /** The wait for the levels. A controller sends them once it is connected and has an epoch. */
+  /**
+   * How long a request waits for the fencing levels. The controller sends them once it is connected
+   * and has an epoch.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   @Override
@@ -78,7 +81,8 @@ public final class RequestMachine implements Machine<RequestState, RequestEvent,
               ? admit(state, waiting, situation)
               : end(state, request, new RequestEffect.RefuseUnconfigured(request.handle()));
       case DELAYED -> route(state, waiting, situation);
-      // A view change can lose the request or the answer. The peer's round has its own timeout.
+      // A view change can lose the relayed request or its answer. Keep waiting only if the peer's
+      // operation is pending, which has its own timeout.
       case RELAYED ->
           situation.fencer().history().pending(one -> one.aim().equals(request.aim())).isEmpty()
               ? takeBack(state, request, "the peer has not answered")
@@ -120,7 +124,7 @@ public final class RequestMachine implements Machine<RequestState, RequestEvent,
       return end(state, request, new RequestEffect.OpenRound(request));
     }
     NodeName peer = situation.peer().get();
-    // The timer comes first, because the relay may fail at once and cancel it.
+    // Start the timer before relaying, which may fail at once and cancel the timer.
     return Step.to(
         state.with(new Waiting(request, waiting.delay(), Stage.RELAYED)),
         new RequestEffect.Report(false, request.aim() + " is passed on to " + peer),

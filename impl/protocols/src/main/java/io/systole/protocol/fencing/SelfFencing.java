@@ -41,8 +41,8 @@ public final class SelfFencing {
   }
 
   /**
-   * The device actions that may turn this node off, in the order in which they are tried. Devices
-   * that share a level use off instead of reboot, and then no node is left to turn this node on.
+   * The device actions that may turn this node off, in the order in which they are tried. In a
+   * level with several devices, a reboot becomes off, since no node is left to turn this one on.
    */
   public static ImmutableList<Use> plan(FencingState state, FenceRequest request) {
     FencingConfiguration configuration = state.configuration();

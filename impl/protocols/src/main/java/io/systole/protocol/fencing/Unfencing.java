@@ -19,7 +19,7 @@ public enum Unfencing {
   /** The agent's metadata is not known yet. */
   UNKNOWN;
 
-  /** Whether {@code on} runs on the target or not at all. */
+  /** Whether only the target itself can run {@code on}. */
   boolean needsTarget() {
     return this == BY_TARGET || this == OPTIONAL_BY_TARGET;
   }

@@ -69,8 +69,8 @@ final class JoinCoordinator {
           new JoinEffect.Say(
               new JoinMessage.JoinOffer(round.epoch(), ImmutableSortedSet.of(sender))));
     }
-    // The sender has left the round, or knows a greater epoch. This node may have opened that epoch
-    // itself and forgotten it in a crash.
+    // Open a new round: the sender has left this one, or knows a greater epoch. This node may have
+    // opened that epoch itself and forgotten it in a crash.
     return open(state.seeing(announce.seen()));
   }
 
@@ -88,7 +88,10 @@ final class JoinCoordinator {
     return requested(state, sender, request, objection);
   }
 
-  /** With an objection, this is {@code RequestDeclined} of the specification. */
+  /**
+   * Handles a join request. If there is an objection, the sender is refused, which is {@code
+   * RequestDeclined} in the specification.
+   */
   Step<JoinState, JoinEffect> requested(
       JoinState state,
       NodeName sender,
@@ -112,7 +115,7 @@ final class JoinCoordinator {
     return integrate(state.leading(round.integrate(sender, request.cib())));
   }
 
-  /** Chooses the best CIB and starts the synchronisation, once all requests have arrived. */
+  /** Once all join requests have arrived, chooses the best CIB and has all replicas adopt it. */
   private Step<JoinState, JoinEffect> integrate(JoinState state, JoinEffect... first) {
     JoinRound round = state.round().orElseThrow();
     ImmutableSortedSet<NodeName> integrated = round.in(JoinPhase.INTEGRATED);
@@ -141,7 +144,10 @@ final class JoinCoordinator {
     return BestCib.choose(summaries, constants.self()).orElse(constants.self());
   }
 
-  /** The integrated nodes in the DC's replica view. CIBs of two views can't be compared. */
+  /**
+   * The nodes that reported their CIB in the same view of the CIB managers as the DC. Summaries
+   * from different views can't be compared.
+   */
   private static ImmutableSortedSet<NodeName> inStepWith(HeldCib own, JoinRound round) {
     return round.in(JoinPhase.INTEGRATED).stream()
         .filter(node ->

@@ -74,8 +74,8 @@ final class JoinMember {
   }
 
   /**
-   * Spec: Join!CibLost. The last summary is kept if a round depends on it. When the CIB manager
-   * returns, its view differs from the summary's view, which makes this node leave the round.
+   * Spec: Join!CibLost. A node that has sent its join request keeps the summary of its CIB. The CIB
+   * manager returns in another view, and that difference makes this node leave the round.
    */
   Step<JoinState, JoinEffect> cibLost(JoinState state) {
     return switch (state.phase()) {

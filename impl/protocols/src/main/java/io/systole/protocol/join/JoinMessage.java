@@ -19,7 +19,7 @@ public sealed interface JoinMessage {
   record JoinOffer(Epoch epoch, ImmutableSortedSet<NodeName> to) implements JoinMessage {}
 
   /**
-   * The sender accepts the offer.
+   * The sender accepts the DC's offer, and asks to join with the summary of its CIB.
    *
    * @param version the version of the controller protocol that the sender uses
    */

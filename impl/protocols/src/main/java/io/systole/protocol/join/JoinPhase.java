@@ -7,7 +7,7 @@ package io.systole.protocol.join;
 public enum JoinPhase {
   /** The node takes no part: it got no offer, was refused, or was too slow. */
   NONE,
-  /** The DC has sent an offer. */
+  /** The DC has offered the node a place in the round. */
   WELCOMED,
   /** The node's request has arrived, with the summary of its CIB. */
   INTEGRATED,

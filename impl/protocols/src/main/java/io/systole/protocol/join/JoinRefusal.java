@@ -12,13 +12,13 @@ public enum JoinRefusal implements Refusal {
   NOT_DC,
   /** The message is for other nodes. */
   NOT_ADDRESSED,
-  /** The offer has already been accepted. */
+  /** This node has already accepted the DC's offer for this round. */
   ALREADY_OFFERED,
-  /** The node has not been offered a place, or its request was accepted already. */
+  /** The sender has no offer for this round, or its join request was accepted already. */
   NOT_WELCOMED,
-  /** The node was not acknowledged, or it has confirmed already. */
+  /** The DC has sent this sender no {@code JoinAck}, or the sender has confirmed already. */
   NOT_FINALIZED,
-  /** This node is not waiting for this acknowledgement or write. */
+  /** This node is not waiting for a {@code JoinAck}, or for its history to be written. */
   NOT_ASKED,
   /** The event does not apply in the round's current stage. */
   OTHER_STAGE,

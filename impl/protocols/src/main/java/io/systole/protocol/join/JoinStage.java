@@ -2,11 +2,11 @@ package io.systole.protocol.join;
 
 /** The stage of the DC's join round. */
 public enum JoinStage {
-  /** Requests are awaited. */
+  /** The DC waits for the members' join requests. */
   INTEGRATING,
   /** All replicas are adopting the best CIB. */
   SYNCHRONISING,
-  /** The acknowledgements are sent; confirmations are awaited. */
+  /** The DC has sent {@code JoinAck}, and waits for the members to confirm. */
   FINALIZING,
   /** All participants have confirmed, so the DC may make decisions. */
   COMPLETE,

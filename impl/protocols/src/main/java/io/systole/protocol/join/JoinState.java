@@ -50,14 +50,14 @@ public record JoinState(
     return offer.filter(_ -> phase == MemberPhase.CONFIRMED);
   }
 
-  /** Whether the DC has acknowledged this node in this round, and their view has quorum. */
+  /** Whether this node has the DC's {@code JoinAck} for this round, and the view has quorum. */
   public boolean isAcknowledgedWithQuorum(Epoch epoch) {
     return phase == MemberPhase.ACKNOWLEDGED
         && offer.equals(Optional.of(epoch))
         && view.filter(View::quorate).isPresent();
   }
 
-  /** The epoch of the completed round, if the message is a late answer of a node left out. */
+  /** The round that the sender missed, if its answer arrives after the round was completed. */
   public Optional<Epoch> missedBy(NodeName sender, JoinMessage message) {
     return completed()
         .filter(complete -> complete.phase(sender) == JoinPhase.NONE)

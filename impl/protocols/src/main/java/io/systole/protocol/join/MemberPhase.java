@@ -6,9 +6,9 @@ public enum MemberPhase {
   IDLE,
   /** An offer has come, but the summary of this node's CIB is not known yet. */
   OFFERED,
-  /** The request has been sent. */
+  /** This node has sent its join request to the DC. */
   REQUESTED,
-  /** The acknowledgement has come; the history is being put into the CIB. */
+  /** The DC has acknowledged the request; this node is writing its history into the CIB. */
   ACKNOWLEDGED,
   /** The confirmation has been sent: this node takes the DC's orders. */
   CONFIRMED,

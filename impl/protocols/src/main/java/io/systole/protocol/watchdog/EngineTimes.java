@@ -16,8 +16,8 @@ public record EngineTimes(Duration stall, Duration lag) {
   public static final Duration FEED_DELAY = Duration.ofSeconds(1);
 
   /**
-   * How long the watchdog may be fed after one sign of life. Lease and timeout together exceed a
-   * stall by half a timeout, so the loss of one node resets no other node.
+   * How long the watchdog may be fed after one sign of life. This lease plus the timeout exceeds
+   * {@code stall} by half a timeout, so the loss of one node resets no other node.
    */
   public Duration lease(Duration timeout) {
     Duration half = timeout.dividedBy(2);
@@ -33,7 +33,7 @@ public record EngineTimes(Duration stall, Duration lag) {
     return lag.plus(lease(timeout)).plus(FEED_DELAY).plus(timeout.multipliedBy(2));
   }
 
-  /** Shortens the lease for peers whose {@code wait} still assumes a smaller cluster. */
+  /** The lease, shortened if peers {@code wait} too briefly as they assume a smaller cluster. */
   public Duration leaseWithin(Duration wait, Duration timeout) {
     Duration excess = Comparators.max(Duration.ZERO, resetTime(timeout).minus(wait));
     return Comparators.max(timeout.dividedBy(2), lease(timeout).minus(excess));

@@ -39,12 +39,12 @@ public record QuorumConfiguration(
    */
   public record QuorumDevice(int votes, Duration delay) {}
 
-  /** The votes that the engine expects. */
+  /** The configured number of expected votes, or else the sum of all votes. */
   public long expected() {
     return expectedVotes.map(Long::valueOf).orElseGet(this::total);
   }
 
-  /** The votes that always give quorum. {@code two_node} applies only to up to two nodes. */
+  /** How many votes always give quorum. {@code two_node} counts only with up to two nodes. */
   public long quorum() {
     return options.contains(Option.TWO_NODE) && nodeVotes.size() <= 2 ? 1 : expected() / 2 + 1;
   }

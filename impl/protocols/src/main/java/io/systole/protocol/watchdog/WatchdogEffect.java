@@ -8,7 +8,7 @@ public sealed interface WatchdogEffect {
 
   record Multicast(WatchdogMessage message) implements WatchdogEffect {}
 
-  /** Store for the rest of this boot that this node is fenced, then acknowledge the reset. */
+  /** Store that this node is fenced for the rest of this boot, then send {@code Acknowledged}. */
   record StoreReset() implements WatchdogEffect {}
 
   /** Answer the supervisor's request for a lease. */
@@ -22,7 +22,7 @@ public sealed interface WatchdogEffect {
 
   /** The answers to a supervisor that asks whether it may feed the watchdog. */
   enum Lease {
-    /** The engine is alive and has quorum. */
+    /** The supervisor may feed the watchdog: the engine is alive and has quorum. */
     GRANTED,
     /** There is no current sign that the engine is alive and has quorum. */
     WITHHELD,

@@ -58,7 +58,8 @@ public final class WatchdogMachine
 
   private static Step<WatchdogState, WatchdogEffect> viewChanged(WatchdogState before, View view) {
     if (!view.quorate()) {
-      // Forget the boots: a node can boot and start resources unseen in the other partition.
+      // Forget the peers' boot ids: in the other partition, a node can boot and start resources
+      // without this node seeing it.
       return each(
           before.in(view).withBoots(ImmutableSortedMap.of()), WatchdogMachine::withoutQuorum);
     }
@@ -66,7 +67,8 @@ public final class WatchdogMachine
         before.in(view),
         (state, wait) -> {
           boolean member = state.isMember(wait.target());
-          // A target that leaves may get one more lease, which this node does not see.
+          // Restart the wait if the target joins, or if it leaves without having acknowledged the
+          // reset: it may get one more lease, which this node does not see.
           boolean anew =
               member != before.isMember(wait.target()) && (member || !wait.acknowledged());
           return anew ? begin(state, wait) : repeat(state, wait);
@@ -98,9 +100,9 @@ public final class WatchdogMachine
   }
 
   /**
-   * Revokes the lease if the peer that fences this node is outside this group, and so sends no
-   * reset. The fencing request arrives in another group, so the check waits until a message of this
-   * node has returned, which proves that this group's view is current.
+   * Revokes the lease if the peer that fences this node is not in the group {@code watchdog}, and
+   * so sends no {@code Reset}. The fencing request arrives in another group. So this is checked
+   * only when an own message has returned, which proves that the view is current.
    */
   private static WatchdogState obeyOldPeer(WatchdogState state) {
     boolean old = state.orderedBy().filter(peer -> !state.isMember(peer)).isPresent();
@@ -139,7 +141,7 @@ public final class WatchdogMachine
             .build());
   }
 
-  /** Sends or repeats the wait's current message, since a view change can lose it. */
+  /** Sends {@code Reset}, or {@code Waited} after the wait. A view change can lose either. */
   private static Step<WatchdogState, WatchdogEffect> repeat(WatchdogState state, Wait wait) {
     if (wait.passed()) {
       return Step.to(state, new Multicast(new Waited(wait.number(), wait.round())));
@@ -150,7 +152,10 @@ public final class WatchdogMachine
         : Step.to(state, new Multicast(new Reset(wait.target(), boot)));
   }
 
-  /** The view may be outdated, so the wait ends only when {@code Waited} is delivered. */
+  /**
+   * Handles the timer by sending {@code Waited}. The wait ends only when that message is delivered,
+   * since this node's view may be outdated.
+   */
   private static Step<WatchdogState, WatchdogEffect> passed(WatchdogState state, Wait before) {
     Wait wait = before.pass();
     return repeat(state.with(wait), wait);
@@ -182,7 +187,7 @@ public final class WatchdogMachine
     return Step.to(state.without(wait), new EndWait(wait.number(), failure));
   }
 
-  /** Changes one wait, unless it has ended. */
+  /** Applies {@code change} to the wait with this number, unless that wait has ended. */
   private static Step<WatchdogState, WatchdogEffect> of(
       WatchdogState state,
       long number,

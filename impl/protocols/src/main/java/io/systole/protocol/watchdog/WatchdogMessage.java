@@ -17,10 +17,10 @@ public sealed interface WatchdogMessage {
   /** The target must not feed its watchdog again during this boot. */
   record Reset(NodeName target, String boot) implements WatchdogMessage {}
 
-  /** The sender has stored a reset, and stops feeding its watchdog for this boot. */
+  /** The sender has stored a {@code Reset}, and feeds its watchdog no more in this boot. */
   record Acknowledged() implements WatchdogMessage {}
 
-  /** The sender's wait has passed. Void if a sign of life of the target is delivered first. */
+  /** The sender has waited for the target's reset. Void if the target shows life before it. */
   record Waited(long number, long round) implements WatchdogMessage {}
 
   default Element encode() {

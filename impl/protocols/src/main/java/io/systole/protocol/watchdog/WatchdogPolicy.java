@@ -26,10 +26,10 @@ public record WatchdogPolicy(WatchdogWait option, boolean ignoresQuorum) {
   }
 
   /**
-   * The wait or the refusal for each node that has a watchdog. Without quorum there are no targets,
-   * because this node may be the one that is to be fenced.
+   * For each node with a watchdog, how long to wait for its reset, or why it cannot be fenced so.
+   * Without quorum the result is empty, because this node may be the one that is to be fenced.
    *
-   * @param resetTimes the longest time until each node's reset; older versions do not report it
+   * @param resetTimes the longest time until each node's reset; older releases do not report it
    */
   public WatchdogTargets targets(
       boolean quorate, Map<NodeName, Duration> timeouts, Map<NodeName, Duration> resetTimes) {

@@ -43,7 +43,7 @@ public enum WatchdogRefusal {
     return Ascii.toLowerCase(name()).replace('_', '-');
   }
 
-  /** The id and the cause. */
+  /** The message without the remedy. */
   public String finding() {
     return "watchdog fencing is refused (" + id() + "): " + cause;
   }

@@ -16,8 +16,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The nodes that have a watchdog, as the controller passes them to the fencer in the device {@code
- * watchdog}. A refused node is a target too, so that its fencing fails with the reason.
+ * The nodes that have a watchdog. The controller passes them to the fencer in the device {@code
+ * watchdog}. A node whose watchdog may not be used is listed too, so that its fencing fails with
+ * the reason.
  *
  * @param waits the time to wait for each node that can be fenced by its watchdog
  */
@@ -31,13 +32,13 @@ public record WatchdogTargets(
   public static final WatchdogTargets NONE =
       new WatchdogTargets(ImmutableSortedMap.of(), ImmutableSortedMap.of());
 
-  /** The priority that marks the watchdog device of an older version, which only sleeps. */
+  /** The priority of an older release's watchdog device, which only sleeps for the timeout. */
   private static final int OLD_PRIORITY = -1_000_000;
 
-  /** A very low priority: any device that can switch the node off is faster and surer. */
+  /** The watchdog device's priority. It is low: a real fence device is faster and surer. */
   private static final int LAST_RESORT = OLD_PRIORITY + 1;
 
-  /** The device's timeout is this margin plus two waits: a rejoining target restarts the wait. */
+  /** The device's timeout is this plus two waits, as a rejoining target restarts the wait. */
   private static final Duration MARGIN = Duration.ofSeconds(10);
 
   private static final String WAIT = "wait-";
