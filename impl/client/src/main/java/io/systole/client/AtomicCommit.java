@@ -12,8 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * One participant of an atomic commit. The decision is one key that is written once, so a lost
- * participant blocks no other, and learns the same result when it returns.
+ * One participant of an atomic commit. The decision is a single key that is written once. So a
+ * participant that fails blocks no other, and reads the same decision when it returns.
  *
  * @param name the name of this commit; use each name only once
  * @param timeout how long to wait for the other participants in each phase, and for the store
@@ -27,7 +27,7 @@ public record AtomicCommit(
   private static final String COMMIT = "commit";
   private static final String DECISION = "decision";
 
-  /** A commit with other participants or phases has this name. The caller has no vote in it. */
+  /** The commit's name is already in use by a commit with other participants or phases. */
   public static final class OtherCommitException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

@@ -50,7 +50,7 @@ public final class ClusterLock implements AutoCloseable {
       store.delete(key);
       throw e;
     } catch (IpcException e) {
-      // The key may be in the queue, where it would get the lock without a holder.
+      // The key may have been written. If it stayed, it would take the lock for nobody.
       try {
         store.delete(key);
       } catch (IpcException undeleted) {

@@ -60,7 +60,6 @@ public final class Coordinator implements AutoCloseable {
     this(ClientOptions.of(socket, "application", "client"), PAUSE);
   }
 
-  /** Creates a client with custom connection limits and a custom pause between retries. */
   Coordinator(ClientOptions options, Duration pause) {
     this.options = options;
     this.pause = pause;
@@ -210,7 +209,7 @@ public final class Coordinator implements AutoCloseable {
     }
   }
 
-  /** Compares all keys, because a restore can make a key older than it was. */
+  /** Lists the written and deleted keys. Checks all keys, as a restore can bring old values. */
   private static Entries differences(Map<String, Entry> known, Entries now) {
     Set<String> present = now.all().stream().map(Entry::key).collect(Collectors.toSet());
     Stream<Entry> written =

@@ -8,10 +8,11 @@ import java.util.concurrent.TimeoutException;
  * A service's report that it is ready on a node. The program that started the service waits for it.
  *
  * @param boot the id of the node's current boot, as in {@code /proc/sys/kernel/random/boot_id}. A
- *     report counts only if its id and the waiter's id are equal, or one is a prefix of the other
+ *     waiting program accepts a report only if their boot ids are equal, or one is a prefix of the
+ *     other
  */
 public record Readiness(Coordinator store, String node, String service, String boot) {
-  /** A report that counts until it is reset, also after a reboot. */
+  /** Creates a report without a boot id. It outlasts reboots, until it is reset. */
   public Readiness(Coordinator store, String node, String service) {
     this(store, node, service, "");
   }

@@ -50,9 +50,9 @@ public interface ClusterEngine extends AutoCloseable {
   }
 
   /**
-   * Turns patient mode on or off. In this mode, an {@link #expel} on any node does not shorten the
-   * time that a paused node has to answer. Most engines need no change for that. The call may block
-   * while the engine is paused.
+   * Turns patient mode on or off. In this mode, a paused node keeps its full time to answer the
+   * engine, even if some node calls {@link #expel}. Most engines always behave like that. The call
+   * may block while the engine is paused.
    */
   default void setPatient(boolean patient) throws EngineException {}
 

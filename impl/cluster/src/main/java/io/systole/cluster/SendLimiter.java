@@ -4,8 +4,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Blocks senders while too many messages are queued for sending. A thread that the engine needs for
- * sending must not block, so separate methods exist for it.
+ * Blocks senders while too many messages are queued for sending. The threads that empty the queue
+ * must not block, so they use methods that never wait.
  */
 public final class SendLimiter {
 
@@ -18,7 +18,7 @@ public final class SendLimiter {
   private int held;
   private boolean limiting = true;
 
-  /** Waits while there are too many messages, and counts one more. */
+  /** Blocks while too many messages are queued, and then counts one more queued message. */
   public void enter() {
     lock.lock();
     try {
@@ -29,7 +29,7 @@ public final class SendLimiter {
     }
   }
 
-  /** Waits while there are too many messages. */
+  /** Blocks while too many messages are queued for sending. */
   public void awaitRoom() {
     lock.lock();
     try {

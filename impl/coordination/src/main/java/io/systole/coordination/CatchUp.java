@@ -47,14 +47,14 @@ final class CatchUp {
     image = image.filter(begun -> begun.source().equals(source));
     Fetch.Builder fetch = Fetch.newBuilder().setPosition(own);
     image.ifPresent(begun -> fetch.setImage(begun.position()).setPart(begun.reader().parts()));
-    // A repeated request keeps its number, so that a late reply still counts on a slow network.
+    // A repeated request keeps its number, so that a late reply to the first is accepted.
     boolean repeated = asked.filter(open -> open.source().equals(source)).isPresent();
     fetch.setNumber(repeated ? numbers : ++numbers);
     asked = Optional.of(new Asked(source, fetch.build(), now));
     return Optional.of(fetch.build());
   }
 
-  /** Whether this is the reply to the open request. */
+  /** Whether {@code supply} answers the pending request, and continues from {@code own}. */
   boolean expects(NodeName sender, Supply supply, Position own) {
     return asked
         .filter(open ->

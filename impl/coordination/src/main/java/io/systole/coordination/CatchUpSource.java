@@ -41,7 +41,7 @@ final class CatchUpSource {
 
   private record Transfer(Position position, ImageParts parts, Duration asked) {}
 
-  /** Forgets all records and transfers, because the copy was replaced by one at this position. */
+  /** Forgets all records and transfers, after this node's copy of the store was replaced. */
   void restart(Position position) {
     tail.clear();
     transfers.clear();
@@ -99,7 +99,7 @@ final class CatchUpSource {
     return supply.setComplete(true).build();
   }
 
-  /** Returns the requested part if it is the last part sent (a retry) or the next part. */
+  /** Part {@code number} of an image, if it is the part sent last (a retry) or the next one. */
   private static Optional<ImageParts> part(ImageParts last, long number) {
     return last.part().getNumber() == number
         ? Optional.of(last)

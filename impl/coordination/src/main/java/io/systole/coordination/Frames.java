@@ -21,7 +21,6 @@ final class Frames {
 
   private Frames() {}
 
-  /** The result of reading a frame. */
   sealed interface Read {
     record Whole(ByteString content) implements Read {}
 

@@ -128,7 +128,7 @@ final class JournalFile implements AutoCloseable {
     }
   }
 
-  /** Forces the data, then writes the seal, which the next force or the kernel flushes later. */
+  /** Forces the file to the disk, and writes the new length to the seal without forcing that. */
   private void force() throws IOException {
     channel.force(false);
     forced = channel.position();

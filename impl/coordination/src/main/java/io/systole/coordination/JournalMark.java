@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Records the journal's latest position in a file outside the journal's folder. The mark reveals
- * that a journal was removed or restored from a backup. It is never ahead of an intact journal. An
- * unreadable mark proves nothing.
+ * A file outside the journal's folder that records the journal's latest log position. If the
+ * journal is behind this mark, it was removed or restored from a backup: the mark is never ahead of
+ * an intact journal. An unreadable mark proves nothing.
  */
 public final class JournalMark implements AutoCloseable {
   private static final int NUMBERS_BYTES = 4 * Long.BYTES;
@@ -34,13 +34,13 @@ public final class JournalMark implements AutoCloseable {
     }
   }
 
-  /** Whether the mark is ahead of the given position, so that the journal has lost records. */
+  /** Whether the journal is behind this mark, which shows that it has lost records. */
   public boolean isAheadOf(Position journal) {
     return written.getPromised() > journal.getPromised()
         || Positions.isNewer(written, journal.toBuilder().clearMark().build());
   }
 
-  /** Records a position that the journal has on disk. Only a new term is forced to the disk. */
+  /** Records a position that the journal has on disk. Syncs only when a new term is promised. */
   public void write(Position position) throws IOException {
     ByteBuffer bytes =
         ByteBuffer.allocate(BYTES)

@@ -24,7 +24,7 @@ final class JournalReader {
   /** In format 1, frames hold lists of records, and the first is a whole image. It has no seal. */
   private static final ByteString FORMAT_1 = ByteString.copyFromUtf8(NAME + "1\n");
 
-  /** Format 2 has the layout of format 3, but its writers ignore the voters in a position. */
+  /** Format 2 has the layout of format 3. The versions that wrote it ignore recorded voters. */
   private static final ByteString FORMAT_2 = ByteString.copyFromUtf8(NAME + "2\n");
 
   private final Path file;
@@ -98,7 +98,7 @@ final class JournalReader {
     return image.store().orElseThrow();
   }
 
-  /** Each frame was forced to the disk before the next, so only the last one can be torn. */
+  /** Reads format 1. Only its last frame can be torn, as each was synced before the next. */
   private void readFormat1() throws IOException {
     Frames.Read frame = Frames.read(in);
     for (; frame instanceof Frames.Read.Whole(ByteString content); frame = Frames.read(in)) {

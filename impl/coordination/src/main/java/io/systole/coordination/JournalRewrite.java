@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
  * the records appended meanwhile. The journal's own thread adds only the last few records.
  */
 final class JournalRewrite {
-  /** The background thread copies until this few bytes remain, or for {@code MAX_ROUNDS}. */
+  /** The background thread stops at this many uncopied bytes, or after {@code MAX_ROUNDS}. */
   private static final long LAST_BYTES = 1 << 20;
 
   private static final int MAX_ROUNDS = 16;
@@ -24,7 +24,7 @@ final class JournalRewrite {
   private final Path path;
   private final JournalFile fresh;
 
-  /** The offset in the old file up to which the background thread has copied. */
+  /** Completes when the background thread ends, with the old file's offset that it reached. */
   private final CompletableFuture<Long> covered;
 
   /** Starts the rewrite. {@code copy} must be the state at the current end of the old file. */

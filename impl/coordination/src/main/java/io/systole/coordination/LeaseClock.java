@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  * all leases.
  */
 final class LeaseClock {
-  /** Entries of ended leases are purged when they outnumber the live leases by this many. */
+  /** Deadlines of ended leases are purged when they outnumber the live leases by this many. */
   private static final int MAX_ENDED = 1024;
 
   private final Map<Long, Deadline> byId = new HashMap<>();
@@ -31,7 +31,7 @@ final class LeaseClock {
       new TreeSet<>(
           Comparator.comparing(Deadline::at).thenComparingLong(one -> one.lease().getId()));
 
-  /** Leases reported as expired. Renewals fail while the command that ends them is under way. */
+  /** The leases reported as expired but not yet removed from the store. Their renewals fail. */
   private final Set<LeaseRecord> expired = new HashSet<>();
 
   private final Set<LeaseRecord> orphaned = new LinkedHashSet<>();
@@ -56,10 +56,12 @@ final class LeaseClock {
   }
 
   /**
-   * Records a renewal that bypasses the log. A renewal that changes the lease's node needs the log.
+   * Restarts a lease's time without a log entry. A renewal that moves the lease to another node
+   * needs a log entry instead.
    *
    * @param lease the lease as the store has it now
-   * @return false if the lease was reported as due, so that the holder must count it as ended
+   * @return false if the lease has expired or its node was fenced; the holder must count it as
+   *     ended
    */
   boolean renewed(LeaseRecord lease, Duration now) {
     if (expired.contains(lease) || orphaned.contains(lease)) {
@@ -70,9 +72,9 @@ final class LeaseClock {
   }
 
   /**
-   * The leases that should end.
+   * The leases that should end: those of fenced nodes, and those that have timed out.
    *
-   * @param leading whether this node also reports the leases that timed out; one node suffices
+   * @param leading whether this node leads; only the leader reports timeouts, as one node suffices
    */
   List<LeaseRecord> due(Store store, Duration now, boolean leading) {
     follow(store, now);

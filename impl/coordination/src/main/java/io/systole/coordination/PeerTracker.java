@@ -140,7 +140,7 @@ final class PeerTracker {
     return beats;
   }
 
-  /** The peers whose first heartbeat of this view may still come. */
+  /** The peers that have sent no heartbeat in this view yet, and have not timed out. */
   Set<NodeName> awaited(Duration now) {
     return Maps.filterEntries(
             peers, peer -> !hasGreeted(peer.getKey()) && !peer.getValue().isSilent(now))
@@ -155,8 +155,8 @@ final class PeerTracker {
   }
 
   /**
-   * The replicas that are ready for the next round. A replica that reports itself ready is omitted
-   * if it does not know yet that the latest round left it out.
+   * The replicas that are ready for the store's next round. A replica that was left out of the
+   * latest round counts only once its heartbeat shows that it knows of that round.
    */
   Map<NodeName, Heartbeat> ready(Heartbeat own, Duration now) {
     Map<NodeName, Heartbeat> beats = answering(now);

@@ -15,9 +15,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Queues the reads and lease renewals of this node's clients. A probe asks other replicas for their
- * last log index. One probe runs at a time, and the reads that arrive meanwhile share the next
- * probe. Each read then waits until its probe's index is committed.
+ * Queues the reads and lease renewals of this node's clients. A read first sends a read probe,
+ * which asks other replicas for their last log index, and then waits until that index is committed.
+ * One read probe runs at a time, and the reads that arrive meanwhile share the next one.
  */
 final class ReadQueue {
   private static final int MAX_READS = 16_384;
@@ -80,7 +80,7 @@ final class ReadQueue {
     }
   }
 
-  /** Requeues all pending reads after a round has ended, because its indexes are now invalid. */
+  /** Requeues all pending reads when the store's round ends, since its log indexes are void. */
   void askAgain() {
     probe = Optional.empty();
     while (!probed.isEmpty()) {

@@ -37,7 +37,8 @@ record ReplicaAssessment(
   /** The members of the round that this replica has to call now, if any. */
   Optional<Set<NodeName>> membersToCall() {
     Map<NodeName, Heartbeat> ready = roster.ready(own, now);
-    // A replica that has served does not wait for a newcomer. Others wait: they may be outdated.
+    // Wait for the first heartbeat of the latest round's members. A process that has never served
+    // may be outdated, so it waits for all peers.
     boolean waits =
         roster.awaited(now).stream().anyMatch(peer -> !state.inStep() || roster.isInLatest(peer));
     return isQuorate()
@@ -71,7 +72,6 @@ record ReplicaAssessment(
             : StoreCondition.Reason.NEEDS_PEER);
   }
 
-  /** Explains a reason to the administrator, with the remedy. */
   String text(StoreCondition.Reason reason) {
     return switch (reason) {
       case OUT -> "This replica has not joined the others yet.";
@@ -88,7 +88,7 @@ record ReplicaAssessment(
     };
   }
 
-  /** Why the administrator cannot accept a possibly old copy now, although the store needs it. */
+  /** Why the administrator must wait with a consent: another replica may have a newer copy. */
   Optional<String> obstacleToConsent() {
     Set<NodeName> unknown = new TreeSet<>(state.view().orElseThrow().nodes());
     unknown.removeAll(reachable().keySet());
@@ -131,7 +131,7 @@ record ReplicaAssessment(
     }
     Heartbeat beat = peer == null ? own : peer.beat();
     Position at = beat.getHello().getPosition();
-    // Within a term, a replica's confirmation of a write may be newer than its heartbeat.
+    // The log index that a replica last confirmed may be newer than the one in its heartbeat.
     Optional<Long> stored =
         state.round().filter(ViewRound::isOpen).map(round -> round.stored().get(node));
     long index = Math.max(at.getIndex(), stored.orElse(0L));
@@ -149,7 +149,7 @@ record ReplicaAssessment(
         beat.getBytes());
   }
 
-  /** Whether no change of the voters is under way, and a new term would change the voters. */
+  /** Whether to begin a new term to change the voters. Never while a change is unfinished. */
   private boolean isChangeDue(Map<NodeName, Heartbeat> ready) {
     Position at = state.copy().position();
     return at.getFormerCount() == 0
@@ -212,7 +212,7 @@ record ReplicaAssessment(
         + ".";
   }
 
-  /** Whether a round is past its greeting phase, which the heartbeats may not show yet. */
+  /** Whether this replica has promised a term, which the peers' heartbeats may not show yet. */
   private boolean isForming() {
     return state
         .round()

@@ -53,14 +53,14 @@ final class Replication {
   interface Listener {
     void roundEnded();
 
-    /** The copy was replaced, so the outcome of the sent commands is unknown. */
+    /** This node's copy of the store was replaced. Sent commands may or may not be in it. */
     void replaced();
 
     void committed(StoreEffect.Commit commit);
 
     void confirmed(StoreEffect.Confirm confirm);
 
-    /** A probe has arrived from a member of the current term. It may renew leases. */
+    /** Another replica has sent a read probe, which may list leases to renew. */
     void probed(Probe probe);
   }
 
@@ -163,7 +163,7 @@ final class Replication {
     return accepted;
   }
 
-  /** Completes a pending change of the voters. Any entry does that, so the leader adds a no-op. */
+  /** Completes a change of the voters. The next log entry does so; the leader adds a no-op. */
   void endChange() {
     if (state.copy().position().getFormerCount() > 0
         && state.round().filter(round -> round.leader().equals(machine.self())).isPresent()) {
@@ -282,7 +282,7 @@ final class Replication {
     return roster.ahead(state.copy().position(), now).isPresent();
   }
 
-  /** Requests missing records, but only once the previous reply is on the disk. */
+  /** Asks a peer for missing records, once the records of its last reply are on the disk. */
   private void fetch() {
     Optional<NodeName> from = wantedSource();
     if (from.isEmpty()) {
@@ -303,8 +303,8 @@ final class Replication {
           .filter(round -> round.isGreeted() && Positions.isNewer(round.hellos().newest(), own))
           .map(round -> round.hellos().source());
     }
-    // Keep the source of a partly received image: the transfer may outlast a view, and the source
-    // needs a moment for its first heartbeat in the next view.
+    // Stay with the replica that has sent part of an image, even if a new view has begun and its
+    // first heartbeat in that view has not arrived yet.
     Duration now = world.now();
     return catchUp
         .imageSource()
@@ -318,7 +318,7 @@ final class Replication {
       Optional<StoreEvent> change = catchUp.take(sender, supply);
       boolean taken = change.map(this::step).orElse(true);
       note(new ReadinessEvent.Supplied(taken && supply.getComplete(), world.now()));
-      // After an empty reply, the next request waits for a tick.
+      // Ask for more at once only if the reply had data. Otherwise wait for the next tick.
       if (taken && (change.isPresent() || supply.hasPart())) {
         review();
       }

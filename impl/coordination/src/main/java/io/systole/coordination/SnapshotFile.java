@@ -90,7 +90,8 @@ public final class SnapshotFile {
   }
 
   /**
-   * Reads a whole snapshot. Its revision has not {@linkplain Store#jumped jumped} yet.
+   * Reads a whole snapshot. The store has its saved revision, without the {@linkplain Store#jumped
+   * jump} of a restore.
    *
    * @throws Unusable if the input is cut, damaged, or no snapshot of Systole
    */

@@ -28,11 +28,10 @@ public record StoreCondition(
     STARTING,
     /** The replica fetches the changes that it has missed. */
     CATCHING_UP,
-    /** The node has no quorum. */
     NO_QUORUM,
     /** A replica that the store needs is in the group and does not answer. */
     NEEDS_PEER,
-    /** The newest reachable copy may be old. More replicas or an administrator must confirm it. */
+    /** The reachable copies may lack writes. More replicas, or a consent, are needed. */
     NEEDS_CONSENT,
     /** The replica has left the group, usually because of its disk. */
     OUT

@@ -48,7 +48,7 @@ public final class StoreJournal implements AutoCloseable {
       this.readable = readable;
     }
 
-    /** The copy before the damage, which may be old. Empty if the image is damaged. */
+    /** The store as of the last intact record, so maybe old. Empty if the image is damaged. */
     public Optional<StoreCopy> readable() {
       return readable;
     }
@@ -59,7 +59,7 @@ public final class StoreJournal implements AutoCloseable {
     this(file, copy, StoreJournal::inNewThread);
   }
 
-  /** Creates a journal with {@code copy}. {@code aside} writes new files and closes old files. */
+  /** Creates a journal with {@code copy}. {@code aside} runs the slow file work. */
   StoreJournal(Path file, StoreCopy copy, Executor aside) throws IOException {
     this(file, write(file, copy), aside);
   }
@@ -166,7 +166,7 @@ public final class StoreJournal implements AutoCloseable {
     }
   }
 
-  /** Switches files. Closing the old file frees its blocks, which is slow, so it runs aside. */
+  /** Switches to {@code next}. The old file is closed in the background, as that is slow. */
   private void use(JournalFile next) {
     JournalFile old = open;
     open = next;

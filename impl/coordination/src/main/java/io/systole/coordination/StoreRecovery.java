@@ -45,8 +45,8 @@ final class StoreRecovery {
             .setKnown(beats.values().stream().mapToLong(Heartbeat::getRevision).max().orElseThrow())
             .setEpochMillis(millis)
             .build();
-    // If two eras begin independently, the later era wins, provided that the clocks are right. If
-    // the clocks are behind, the random offset keeps the two numbers apart.
+    // The era is the time of day, so that the later of two independent eras wins. If the clock is
+    // behind, a random step makes it unlikely that two eras get the same number.
     long next =
         PeerTracker.hellos(beats).newest().getEra() + 1 + Math.floorMod(world.draw(), SPREAD);
     long era = Math.max(next, millis);
@@ -57,14 +57,14 @@ final class StoreRecovery {
     return revision;
   }
 
-  /** Called at the first commit of a term. It completes a pending consent or restore. */
+  /** Completes a pending consent or restore. Call it at the first commit of the store's term. */
   void served(Store store) {
     Optional<Begun> done = begun;
     begun = Optional.empty();
     done.ifPresent(one -> one.revision().complete(store.epoch()));
   }
 
-  /** Fails a pending consent or restore if the store cannot serve, or takes too long. */
+  /** Fails a pending consent or restore if it is overdue, or if the store cannot serve. */
   void check(Optional<StoreCondition.Waiting> hopeless) {
     if (begun.isPresent()
         && (hopeless.isPresent() || world.now().minus(begun.get().at()).compareTo(LIMIT) > 0)) {

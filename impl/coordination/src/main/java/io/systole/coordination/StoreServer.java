@@ -40,7 +40,6 @@ import java.util.stream.Stream;
 
 /** The shell of a replica, in production and in simulation. Only one thread may use it. */
 public final class StoreServer {
-  /** How often {@link #tick} is to be called. */
   public static final Duration TICK = Duration.ofMillis(200);
 
   private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -56,7 +55,7 @@ public final class StoreServer {
   private final Map<NodeName, Duration> joinedAt = new HashMap<>();
   private final Set<Runnable> observers = new LinkedHashSet<>();
 
-  /** Commits wait here until the machine's step is over, because clients call back. */
+  /** Commits wait here until the machine's step ends, as clients' callbacks call this server. */
   private final Deque<StoreEffect.Commit> commits = new ArrayDeque<>();
 
   private Store committed = Store.EMPTY;
@@ -64,22 +63,20 @@ public final class StoreServer {
   private long expiringIndex;
   private Optional<String> outBecause = Optional.empty();
 
-  /** Whether the current term has committed its first record. */
+  /** Whether this replica has committed a record in the store's current term. */
   private boolean current;
 
   private boolean hasServed;
   private boolean replaced;
   private boolean settling;
 
-  /** Whether requests fail at once, because no term can be expected soon. */
+  /** Whether requests fail at once, because the store is not expected to serve soon. */
   private boolean hopeless = true;
 
   /** The server's environment. No call blocks or calls back. */
   public interface World {
-    /** The time of a monotonic clock. */
     Duration now();
 
-    /** The time of day. */
     long epochMillis();
 
     long draw();
@@ -141,19 +138,20 @@ public final class StoreServer {
     }
   }
 
-  /** This record and all before it are on the disk. */
+  /** Reports that the record of {@code save}, and all earlier records, are on the disk. */
   public void saved(StoreEffect.Save save) {
     replication.saved(save);
     settle();
   }
 
   /**
-   * A fencing has succeeded. It is ignored if the node's replica has joined since it began.
+   * Reports a successful fencing of {@code node}. It is ignored if that node's replica has joined
+   * the group since the fencing began.
    *
    * @param age an upper bound for the time since the fencing began
    */
   public void fenced(NodeName node, Duration age) {
-    // A voter that this process has never seen cannot have joined since this process did.
+    // For a voter never seen here, use this process's join time: it can't have joined later.
     boolean voter = state().copy().position().getVotersList().contains(node.value());
     Duration joined = joinedAt.get(voter && !joinedAt.containsKey(node) ? self() : node);
     if (joined != null
@@ -211,7 +209,7 @@ public final class StoreServer {
     judge();
     failBefore(world.now().minus(PATIENCE));
     if (current) {
-      // Repeat the open probe, because the member that was asked may be sick.
+      // Repeat the unanswered read probe, because a replica that it asked may be sick.
       reads.underWay().ifPresent(probe -> replication.step(new StoreEvent.Probed(probe)));
       expireLeases();
       settle();
@@ -338,8 +336,8 @@ public final class StoreServer {
   }
 
   /**
-   * Ends the due leases. The leader logs an expiry at once, so its reply to a later renewal
-   * includes the index of that entry, and the holder finds the lease ended.
+   * Ends the leases that are due. The leader appends the expiry to its log at once. A later renewal
+   * then has to wait for that log entry, so the holder finds that the lease has ended.
    */
   private void expireLeases() {
     boolean leading = state().round().orElseThrow().leader().equals(machine.self());
@@ -364,7 +362,7 @@ public final class StoreServer {
             new StoreCondition.Waiting(reason, outBecause.orElseGet(() -> outlook.text(reason))));
   }
 
-  /** Decides whether requests may wait for a term or must fail at once, and acts on that. */
+  /** Checks whether the store can serve soon. If not, it fails all waiting requests. */
   private void judge() {
     Optional<StoreCondition.Waiting> lasting =
         waiting(replication.outlook()).filter(StoreCondition.Waiting::isLasting);
@@ -421,7 +419,7 @@ public final class StoreServer {
 
   private void renew(Probe probe) {
     for (long id : probe.getLeasesList()) {
-      // The result is ignored: if the clock refuses a renewal, the expiry is in the log.
+      // A refused renewal needs no handling: the holder learns of the expiry from the log.
       state().copy().store().lease(id, "").ifPresent(lease -> leases.renewed(lease, world.now()));
     }
   }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * leader knows the age of the revisions. Only one thread may use it.
  */
 public final class StoreUpkeep {
-  /** Old history is discarded this often per retention period, so it lasts 1/256 longer at most. */
+  /** How often history is discarded per retention period. It lasts at most 1/256 too long. */
   private static final int STEPS = 256;
 
   private final StoreLimits limits;
@@ -28,7 +28,6 @@ public final class StoreUpkeep {
   private long epoch;
   private boolean submitted;
 
-  /** The store's revision at a point in time. */
   private record Sample(Duration at, long revision) {}
 
   /**

@@ -47,7 +47,7 @@ final class WriteQueue {
     }
   }
 
-  /** Numbers commands from a random start: the log may hold commands of an earlier process. */
+  /** Numbers commands from a random start, to differ from an earlier process's in the log. */
   void numberFrom(long random) {
     numbers = random >>> 2;
   }
@@ -64,7 +64,7 @@ final class WriteQueue {
     return request.result();
   }
 
-  /** The commands to send now. */
+  /** Takes the next batch of commands to send; empty if there are none, or they must wait. */
   Optional<ImmutableList<StoreCommand>> nextBatch() {
     boolean full = unsent.size() >= FULL_COMMANDS || unsentBytes >= FULL_BYTES;
     if (unsent.isEmpty() || batches.size() >= (full ? MAX_BATCHES : 1)) {
@@ -91,7 +91,7 @@ final class WriteQueue {
     });
   }
 
-  /** Requeues the sent commands when a new term has begun without them, so they are lost. */
+  /** Requeues the commands that were sent, after the store's new term has begun without them. */
   void sendAgain() {
     batches.clear();
     while (!sent.isEmpty()) {

@@ -31,7 +31,8 @@ public record AccessPolicy(String owner, Optional<String> group) {
    */
   public static AccessPolicy withGroup(String group) throws IpcException {
     try {
-      // Look up with the JDK, not natively, since this runs at each daemon's start (decision 21).
+      // Check that the group exists. Use the JDK and no native call, since this runs at each
+      // daemon's start (decision 21).
       var _ =
           FileSystems.getDefault()
               .getUserPrincipalLookupService()
@@ -45,7 +46,7 @@ public record AccessPolicy(String owner, Optional<String> group) {
               "create it (groupadd --system " + group + ") or correct the configuration"),
           e);
     }
-    // Create the thread for group lookups now, and not when the first client connects.
+    // Start the thread that looks up users' groups now, before the first client connects.
     GroupMembershipCache _ = GroupMembershipCache.system();
     return new AccessPolicy(System.getProperty("user.name"), Optional.of(group));
   }

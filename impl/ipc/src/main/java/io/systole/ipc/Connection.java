@@ -48,7 +48,6 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
   /** Reads a message, see {@link FrameReader#next}. Only the reading thread may call this. */
   abstract Optional<Element> read(XmlLimits limits, Duration rest) throws IOException, IpcException;
 
-  /** Returns the user and group of the peer. */
   abstract Credentials peer() throws IOException;
 
   abstract boolean isOpen();
@@ -71,7 +70,7 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
     try {
       end = Optional.of(timers.schedule(stop, limit.toMillis(), TimeUnit.MILLISECONDS));
     } catch (RejectedExecutionException closed) {
-      // The server was closed while its peer was sending.
+      // The server has closed and its timers are gone, so treat the timeout as expired.
       stop.run();
       end = Optional.empty();
     }

@@ -43,12 +43,12 @@ final class DirectConnection extends Connection {
 
   @Override
   void unpackBy(Codec agreed) {
-    // Messages in memory are not encoded.
+    // No codec is needed: messages within a process are passed as objects.
   }
 
   @Override
   void packBy(Codec agreed) {
-    // Messages in memory are not encoded.
+    // No codec is needed: messages within a process are passed as objects.
   }
 
   @Override

@@ -26,14 +26,13 @@ final class FrameReader {
   private Codec codec = Codec.NONE;
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(CHUNK).flip();
 
-  /** Starts timeouts that end a blocked read. */
+  /** Limits how long a peer may take to send a frame. A timeout ends the blocked read. */
   @FunctionalInterface
   interface Patience {
 
     /** Gives the peer {@code limit} to send the rest. Closing the result cancels the timeout. */
     Waiting begin(Duration limit);
 
-    /** A running timeout. */
     interface Waiting extends AutoCloseable {
 
       boolean over();

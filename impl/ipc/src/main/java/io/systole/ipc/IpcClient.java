@@ -60,13 +60,12 @@ public final class IpcClient implements AsyncClient {
     this.connection = connect.apply(TIMERS);
   }
 
-  /** A step that the reading thread runs before the hello. It may block. */
+  /** Connects the socket, on the reading thread and before the hello is sent. It may block. */
   @FunctionalInterface
   private interface Approach {
     void make() throws IpcException;
   }
 
-  /** Connects without a listener. */
   public static IpcClient connect(ClientOptions options) throws IpcException {
     return connect(options, ClientListener.NONE);
   }
@@ -154,9 +153,9 @@ public final class IpcClient implements AsyncClient {
   }
 
   /**
-   * Sends a request and waits two seconds for its reply. After that, it only confirms that the
-   * server has queued the request. A reply to {@code query} proves this, since a server takes
-   * requests in order.
+   * Sends a request and waits up to two seconds for its reply. If none comes, it only confirms that
+   * the server has queued the request: it sends {@code query} and waits for that reply, since a
+   * server takes requests in order.
    */
   public void queue(Element body, Element query) throws IpcException {
     CompletableFuture<Element> answer = new CompletableFuture<>();
@@ -306,7 +305,7 @@ public final class IpcClient implements AsyncClient {
     } catch (ConnectException e) {
       throw absent(e);
     } catch (BindException e) {
-      // The JDK reports EACCES in this way.
+      // The JDK reports missing permission (EACCES) as a BindException.
       throw new IpcException(
           IpcException.Kind.REFUSED,
           new IpcError(
@@ -326,7 +325,7 @@ public final class IpcClient implements AsyncClient {
     Element said = read().orElseThrow(this::closedError);
     IpcMessages.Welcome welcome = IpcMessages.parseWelcome(said);
     if (!said.attribute(IpcMessages.USER).equals(options.user())) {
-      // An older server would give the user all rights of this process.
+      // The server is too old to know the user attribute, and would grant this process's rights.
       throw new IpcException(
           IpcException.Kind.REFUSED,
           new IpcError(

@@ -8,7 +8,7 @@ public final class IpcException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  /** The kind of failure, for callers that decide how to continue. */
+  /** The kind of failure. Callers use it to decide, for example, whether to try again. */
   public enum Kind {
     /** Nobody listens at the socket. */
     ABSENT,
@@ -16,7 +16,6 @@ public final class IpcException extends Exception {
     REFUSED,
     /** No answer within the time given. */
     TIMED_OUT,
-    /** The connection ended. */
     CLOSED,
     /** The queue of outgoing requests is full. */
     BUSY,

@@ -4,7 +4,7 @@ import io.systole.xml.XmlLimits;
 import java.time.Duration;
 
 /**
- * A server's limits, for all clients together and for each.
+ * The limits that a server puts on its clients.
  *
  * @param maxConnections the most simultaneous connections; more are refused
  * @param maxInFlight the most unanswered requests of one client; more are not read
@@ -22,8 +22,9 @@ public record IpcLimits(
     XmlLimits message) {
 
   /**
-   * A parsed message needs several times its length in heap, and more than a kilobyte per element,
-   * including the objects derived from the element.
+   * The heap bytes to allow per byte and per XML element of a message. A parsed message needs
+   * several times its length, and more than a kilobyte per element with the objects derived from
+   * it.
    */
   private static final int HEAP_PER_BYTE = 20;
 
@@ -35,15 +36,15 @@ public record IpcLimits(
   public static final IpcLimits DEFAULT =
       new IpcLimits(4096, 64, 4096, Duration.ofSeconds(5), Duration.ofSeconds(30), MESSAGE);
 
-  /** For servers that receive whole CIBs from other daemons, which cannot send less. */
+  /** Limits that do not shrink with the heap, for servers to which daemons send whole CIBs. */
   public static final IpcLimits WHOLE_CIBS =
       new IpcLimits(
           4096, 64, 4096, Duration.ofSeconds(5), Duration.ofSeconds(30), XmlLimits.MESSAGE);
 
-  /** The limits of a hello. A client cannot make the server read more before it is accepted. */
+  /** The size limits of a client's hello, the only message read before a client is accepted. */
   static final XmlLimits HELLO = new XmlLimits(16 << 10, 2, 16, 16);
 
-  /** Returns the limits that keep one message from filling a heap of the given size. */
+  /** The limits under which one parsed message fits in a heap of {@code heapBytes}. */
   static XmlLimits message(long heapBytes) {
     XmlLimits most = XmlLimits.MESSAGE;
     return new XmlLimits(

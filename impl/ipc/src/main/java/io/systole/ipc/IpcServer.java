@@ -16,9 +16,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Serves a role's clients at a Unix domain socket. Each connection has its own reading and writing
- * thread, so no client can delay another by staying silent, sending garbage, sending too many
- * requests, or not reading.
+ * Serves a role's clients at a Unix domain socket. Each connection has its own threads for reading
+ * and writing. So a client cannot delay others, even if it stays silent, sends garbage or too many
+ * requests, or does not read.
  */
 public final class IpcServer implements AutoCloseable {
 
@@ -58,7 +58,7 @@ public final class IpcServer implements AutoCloseable {
     return open(options, handler, () -> Threads.timers("ipc-" + options.role() + "-timers", 1));
   }
 
-  /** The server makes its timers once it listens, and shuts them down when it closes. */
+  /** Starts a server with given timers. It creates them after binding, and stops them on close. */
   static IpcServer open(
       ServerOptions options, ServerHandler handler, Supplier<ScheduledThreadPoolExecutor> timers)
       throws IpcException {
@@ -173,7 +173,7 @@ public final class IpcServer implements AutoCloseable {
         "close some clients and try again");
   }
 
-  /** Pauses after a failed accept. Returns whether the server is closing. */
+  /** Waits after a failed accept. Returns true if the server is closing and must stop. */
   private boolean pause() {
     try {
       return closing.await(ACCEPT_PAUSE_MILLIS, TimeUnit.MILLISECONDS);

@@ -28,8 +28,8 @@ record LockFile(Path file) {
   private static final Path OWN_PROCESS = Path.of("/proc/self");
 
   /**
-   * A lock that this process holds. The kernel releases a lock when the process closes any channel
-   * to the file. So the channel that verified the file stays open too.
+   * A lock that this process holds. {@code reader} has only served to verify the file, but stays
+   * open: the kernel releases the lock when the process closes any channel to the file.
    */
   record Held(Path file, FileLock lock, FileChannel writer, FileChannel reader)
       implements AutoCloseable {
@@ -124,9 +124,9 @@ record LockFile(Path file) {
   }
 
   /**
-   * Opens the file by name again. Returns empty if it is not the file that we hold open, because
-   * its last owner removed it between our open and our lock. A mark that we write identifies the
-   * file.
+   * Checks that the locked file is still at its path, by writing a unique text and reading it back
+   * through a new channel. Returns that channel, or empty if the previous owner deleted the file
+   * before this process locked it.
    */
   private Optional<FileChannel> readerOfSame(FileChannel writer) throws IOException {
     writer.truncate(0);

@@ -36,8 +36,8 @@ public interface MessageCheck {
   Optional<IpcError> ofClient(Element message);
 
   /**
-   * Returns the error in a message that the server is about to send, if any. This is a defect of
-   * the server. The client receives the error in place of the message.
+   * Returns the error in a message that the server is about to send, if any. Such an error is a bug
+   * in the server. The client receives the error in place of the message.
    */
   Optional<IpcError> ofServer(Element message);
 }

@@ -35,7 +35,6 @@ final class Outbox {
    */
   record Message(Element content, Runnable written) {}
 
-  /** The result of offering a message. */
   enum Offer {
     TAKEN,
     FULL,
@@ -64,7 +63,7 @@ final class Outbox {
     }
   }
 
-  /** Queues a message, replacing any with the same key. So the queue is never full. */
+  /** Queues a message in place of any with the same key. The queue's limit does not apply. */
   void offerLatest(String key, Message message) {
     lock.lock();
     try {
@@ -78,7 +77,10 @@ final class Outbox {
     }
   }
 
-  /** Queues a change, or the whole state under its key if too many changes wait. Never full. */
+  /**
+   * Queues a change to the object {@code family}. If too many of its changes wait, it queues the
+   * object's whole state under {@code key} instead. The queue's limit does not apply.
+   */
   void offerChange(String key, String family, Message change, Supplier<Message> whole) {
     lock.lock();
     try {

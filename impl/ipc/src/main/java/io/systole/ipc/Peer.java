@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 
 /** A client as its server sees it, from the hello until its connection ends. */
 public interface Peer {
-  /** The {@link #role} of the connection on which an agent's command pauses its timeout. */
+  /** The {@link #role} with which a command run by an agent pauses that agent's timeout. */
   String WAITING_AGENT = "waiting-agent";
 
   /** The connection's number, which is unique within its server. */
@@ -16,7 +16,6 @@ public interface Peer {
    */
   String role();
 
-  /** The client's build. */
   String build();
 
   /** The client's user and group, as the kernel reports them. */
@@ -36,12 +35,13 @@ public interface Peer {
   void latest(String key, Element body);
 
   /**
-   * Sends an event with the changes since the last event. If 64 changes are queued, the client
-   * receives the newest whole state after them, so it is never cut off. Returns at once.
+   * Sends an event with an object's changes since its last event. If 64 such events are already
+   * queued, the client gets the object's newest whole state instead, so it is never cut off.
+   * Returns at once.
    *
    * @param key the key of the whole state, as for {@link #latest}
    * @param family the name of the object that has changed
-   * @param change the difference from the previous event of the family
+   * @param change the difference from the object's previous event
    * @param whole the supplier of the whole state, called if too many changes are queued
    */
   void change(String key, String family, Element change, Supplier<Element> whole);

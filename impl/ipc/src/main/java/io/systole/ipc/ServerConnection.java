@@ -83,7 +83,10 @@ final class ServerConnection implements Peer {
     }
   }
 
-  /** Validates an event. If it is invalid, the client is cut off, so that it notices the gap. */
+  /**
+   * Whether an event is valid. If not, it disconnects the client, so that the client does not miss
+   * the event unnoticed.
+   */
   private boolean isSayable(Element event) {
     Optional<IpcError> objection = check().ofServer(event);
     objection.ifPresent(this::cutOff);
@@ -149,7 +152,7 @@ final class ServerConnection implements Peer {
     }
   }
 
-  /** The credentials of the user for whom the client acts, without the client's own group. */
+  /** The credentials for a client that acts as {@code user}. The client's group is dropped. */
   private Credentials onBehalfOf(String user) throws IpcException {
     if (user.equals(credentials.user())) {
       return credentials;
@@ -167,8 +170,8 @@ final class ServerConnection implements Peer {
   }
 
   /**
-   * Reads the hello before any refusal, because a client that is still writing cannot read the
-   * reason.
+   * Reads the client's hello and answers it. Even a refusal waits for the hello, because a client
+   * that is still writing cannot read the reason.
    */
   private boolean greet() throws IOException, IpcException {
     credentials = connection.peer();
@@ -274,7 +277,7 @@ final class ServerConnection implements Peer {
     return server.options().check();
   }
 
-  /** Wakes a reading thread that waits at the limit of open requests, so it notices the end. */
+  /** Wakes the reading thread if it waits for answers, so it sees that the connection ends. */
   private void unblock() {
     inFlight.release(server.options().limits().maxInFlight());
   }
@@ -294,7 +297,6 @@ final class ServerConnection implements Peer {
     }
   }
 
-  /** A request that has not been answered yet. */
   private final class Pending implements IpcRequest {
 
     private final long id;

@@ -55,7 +55,7 @@ final class SocketConnection extends Connection {
   @SuppressForbidden("java.base has no way to ask who the peer is")
   Credentials peer() throws IOException {
     var peer = channel.getOption(ExtendedSocketOptions.SO_PEERCRED);
-    // The JDK gives the number if it can't look the name up, as when no descriptor is free.
+    // The JDK returns the numeric uid if the name lookup fails, as when no descriptor is free.
     String user = peer.user().getName();
     return new Credentials(user.equals("0") ? "root" : user, peer.group().getName());
   }
@@ -96,7 +96,7 @@ final class SocketConnection extends Connection {
       }
       close();
     } catch (IOException e) {
-      // The peer reads no more, but its last messages may still arrive. So the reader closes.
+      // The peer has stopped reading, but may still send. The reading thread closes the socket.
       outbox.end();
     } catch (InterruptedException e) {
       close();

@@ -38,7 +38,7 @@ final class SocketFile implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Throws if the path of {@code socket} is too long for the kernel. */
+  /** Throws if the path is longer than the kernel allows for a Unix domain socket. */
   static void checkPath(Path socket) throws IpcException {
     int bytes = socket.toString().getBytes(StandardCharsets.UTF_8).length;
     if (bytes > MAX_PATH_BYTES) {
@@ -127,9 +127,8 @@ final class SocketFile implements AutoCloseable {
   }
 
   /**
-   * Removes a socket or lock file that another user may have created. A lock file that others can
-   * open is kept only while the socket is served: then it belongs to a daemon of an earlier
-   * version.
+   * Removes a socket or lock file that another user may have created. A lock file that other users
+   * can open stays only if a process answers at the socket: that is a daemon of an earlier version.
    */
   private static void removeOfStrangers(Path socket, LockFile lockFile) throws IOException {
     if (Files.exists(socket, LinkOption.NOFOLLOW_LINKS) && LockFile.isOfStranger(socket)) {

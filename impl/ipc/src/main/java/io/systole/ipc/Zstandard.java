@@ -26,9 +26,7 @@ public final class Zstandard {
   /** Shorter payloads stay plain, since compressing them costs more than it saves. */
   public static final int LEAST_BYTES = 256;
 
-  /**
-   * This level compresses our messages about as well as higher levels, and is many times faster.
-   */
+  /** The compression level. Higher levels gain little on our messages, and are much slower. */
   public static final int LEVEL = 3;
 
   private static final String DICTIONARY = "words.zdict";
@@ -62,7 +60,7 @@ public final class Zstandard {
     return SHARED.get();
   }
 
-  /** A codec with another dictionary, such as one from {@code zstd --train}. */
+  /** Creates a codec that uses the given dictionary, such as one from {@code zstd --train}. */
   public static Zstandard with(byte[] dictionary) {
     return new Zstandard(dictionary);
   }

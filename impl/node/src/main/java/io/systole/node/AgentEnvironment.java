@@ -30,7 +30,7 @@ public final class AgentEnvironment {
   }
 
   /**
-   * The settings for agents of any kind.
+   * The folders and environment variables with which this node runs all kinds of agents.
    *
    * @param running the folder of the running image, if there is an image
    */
@@ -43,11 +43,11 @@ public final class AgentEnvironment {
     NodeConfiguration.Agents configured = configuration.agents();
     Path image = running.orElse(INSTALLED);
     Map<String, String> environment = new TreeMap<>(ofHost);
-    // As in Pacemaker, the host's files cannot change the language of output that agents parse.
+    // As in Pacemaker, ignore the host's LC_ALL: agents parse the output of other programs.
     environment.remove("LC_ALL");
     String commands = image.resolve("bin").toString();
-    // Agents call Pacemaker's commands by name or in HA_SBIN_DIR. Both lead to the commands of the
-    // running image, which contact the agent's own node.
+    // Agents find Pacemaker's commands through PATH or HA_SBIN_DIR. Point both at the commands of
+    // the running image, which contact the agent's own node.
     environment.put("PATH", commands + ":" + ofHost.getOrDefault("PATH", CommandRunner.PATH));
     environment.put("HA_SBIN_DIR", new SystemCommands(configuration, image).folder().toString());
     environment.put(

@@ -21,7 +21,7 @@ public final class Builds {
   /** The build id of a program that runs without an image. */
   public static final String DEVELOPMENT = "development";
 
-  /** Read once, when the process begins. */
+  /** The build id that was installed when this process started. */
   private static final String RUNNING = installed();
 
   private Builds() {}
@@ -46,14 +46,14 @@ public final class Builds {
     try {
       return Files.readString(file.get()).strip();
     } catch (IOException e) {
-      // An incomplete image counts as another build, so it is never mixed with running processes.
+      // Return an id that no running process has, so that an incomplete image never matches one.
       return "unreadable: " + e.getClass().getSimpleName();
     }
   }
 
   /**
-   * Opens all jars of the class path. A class that is first needed after an update then still comes
-   * from the running build.
+   * Opens all jars of the class path now. If an update replaces them, classes that are loaded later
+   * then still come from the running build.
    */
   public static void holdFiles() {
     var _ = ClassLoader.getSystemResource("in-no-jar");

@@ -44,7 +44,7 @@ public final class EnvironmentFile {
     return ImmutableSortedMap.copyOf(all);
   }
 
-  /** Quotes count only before the first unquoted character. */
+  /** Reads a variable's value. After its first unquoted character, quotes are literal text. */
   private String value() {
     StringBuilder value = new StringBuilder();
     while (at < text.length() && " \t'\"".indexOf(text.charAt(at)) >= 0) {

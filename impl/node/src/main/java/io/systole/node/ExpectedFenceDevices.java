@@ -32,7 +32,7 @@ public record ExpectedFenceDevices(ImmutableList<String> devices, DelayRange del
         FenceDeviceConfig.devices(cib, nowSeconds, node), AgentAbilities.UNKNOWN, _ -> {});
   }
 
-  /** The devices of the first fencing level that the fencers can run without a broken device. */
+  /** The devices of the target's first fencing level that needs no {@code broken} device. */
   public static Optional<ExpectedFenceDevices> of(
       List<FencingConfiguration> fencers, NodeName target, Set<String> broken) {
     List<FenceDevice> able =

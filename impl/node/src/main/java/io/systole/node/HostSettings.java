@@ -27,7 +27,7 @@ public final class HostSettings {
   private static final ImmutableSet<String> OBEYED =
       ImmutableSet.of(START_STATE, NodeActionLimits.VARIABLE);
 
-  /** Values in a later file override the values in an earlier file. */
+  /** The files to read variables from. A value in a later file overrides an earlier one. */
   private static final ImmutableList<Path> FILES =
       ImmutableList.of(
           Path.of("/etc/default/pacemaker"),
@@ -39,7 +39,7 @@ public final class HostSettings {
 
   private HostSettings() {}
 
-  /** The variables of the files. Nodes that share a machine have none. */
+  /** The variables in Pacemaker's and SBD's files; none if several nodes share this machine. */
   public static ImmutableSortedMap<String, String> ofFiles(NodeConfiguration node) {
     return node.isOnlyNode() ? read(FILES) : ImmutableSortedMap.of();
   }

@@ -39,7 +39,7 @@ public final class SystemCommands {
     this.links = links;
   }
 
-  /** The value of {@code HA_SBIN_DIR}. Until a daemon makes the links, it is the image's bin. */
+  /** The value of {@code HA_SBIN_DIR}; the image's bin until the folder of links is made. */
   Path folder() {
     if (isInstalled()) {
       return system;

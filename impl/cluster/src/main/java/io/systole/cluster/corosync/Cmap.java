@@ -51,7 +51,6 @@ final class Cmap implements AutoCloseable {
     this.handle = pointer.bytes().getLong(0);
   }
 
-  /** The cluster's nodes by their ids. */
   static ImmutableSortedMap<Integer, NodeName> nodes() throws CorosyncException {
     try (Arena arena = Arena.ofConfined();
         Cmap map = settings(arena)) {

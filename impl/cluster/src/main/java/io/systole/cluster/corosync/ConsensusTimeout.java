@@ -52,7 +52,10 @@ final class ConsensusTimeout {
     return settings.number("runtime.config." + SETTING) >= neededMillis(settings);
   }
 
-  /** One token timeout for the pause of a slow node, and one more until its links are up again. */
+  /**
+   * The raised consensus timeout: one token timeout for a slow node's pause, and one more until
+   * that node's links are up again.
+   */
   private static int neededMillis(Cmap settings) throws CorosyncException {
     return 2 * settings.number("runtime.config.totem.token");
   }
@@ -65,7 +68,7 @@ final class ConsensusTimeout {
     if (!settings.has(BEFORE)) {
       return;
     }
-    // A value other than the raised value comes from a reload of corosync.conf, and is kept.
+    // If a reload of corosync.conf has replaced the raised timeout, keep the reloaded one.
     if (settings.has(RAISED) && settings.number(RAISED) == configuredMillis(settings)) {
       int before = settings.number(BEFORE);
       if (before == 0) {

@@ -51,7 +51,6 @@ public final class CorosyncConf {
   public record Node(
       Optional<String> name, boolean isNamed, long id, ImmutableSortedMap<Integer, String> links) {
 
-    /** The addresses, sorted by link number. */
     public ImmutableList<String> addresses() {
       return links.values().asList();
     }
@@ -106,7 +105,6 @@ public final class CorosyncConf {
     }
   }
 
-  /** Parses the text of a {@code corosync.conf}. */
   public static CorosyncConf parse(String text) throws MalformedException {
     return parse(text, Hosts.system());
   }

@@ -42,7 +42,10 @@ public final class CorosyncEngine implements ClusterEngine {
 
   private static final Logger LOG = Logger.getLogger(CorosyncEngine.class.getName());
 
-  /** {@code cpg_dispatch} alone takes 1.03 MB, and a stack overflow ends the process silently. */
+  /**
+   * The loop thread's stack size. {@code cpg_dispatch} alone takes 1.03 MB, and a stack overflow
+   * ends the process silently.
+   */
   private static final long STACK_BYTES = 8L << 20;
 
   /** How long to wait for Corosync, which may start at the same time as this process. */
@@ -64,8 +67,8 @@ public final class CorosyncEngine implements ClusterEngine {
   private final Thread loop;
 
   /**
-   * Used only by the loop: the tasks that it has queued for itself, and the listeners of the
-   * groups.
+   * The tasks that the loop thread has queued for itself, and its groups. No other thread uses
+   * these two fields.
    */
   private final Deque<Runnable> own = new ArrayDeque<>();
 
@@ -75,7 +78,7 @@ public final class CorosyncEngine implements ClusterEngine {
   private volatile @Nullable Poll poll;
   private volatile boolean running = true;
 
-  /** The loop's handles to Corosync, apart from those of the groups. */
+  /** The quorum connection, the node names and this node's id. Groups connect separately. */
   private record Connection(Quorum quorum, CorosyncNodeNames nodes, int node) {}
 
   private CorosyncEngine(NodeName self, ImmutableSet<String> shared, Duration patience) {
@@ -150,7 +153,6 @@ public final class CorosyncEngine implements ClusterEngine {
     }
   }
 
-  /** Whether the connection to Corosync is still open. */
   public boolean isRunning() {
     return running;
   }
@@ -314,7 +316,7 @@ public final class CorosyncEngine implements ClusterEngine {
     }
   }
 
-  /** Logs an unexpected failure. The state is unreliable: the process leaves, others recover. */
+  /** Logs an unexpected failure that stops the engine, and returns the reason for listeners. */
   private String failed(Throwable cause) {
     LOG.log(Level.SEVERE, "the engine of node " + self + " stops", cause);
     return "the engine failed: " + cause;
@@ -398,7 +400,7 @@ public final class CorosyncEngine implements ClusterEngine {
   }
 
   private void runLetters() {
-    // Tasks that arrive meanwhile wait for the next pass, so as not to delay Corosync's events.
+    // Run only the tasks queued so far, so that new ones cannot delay Corosync's events.
     for (int i = letters.size(); i > 0; i--) {
       Runnable letter = letters.poll();
       if (letter != null) {

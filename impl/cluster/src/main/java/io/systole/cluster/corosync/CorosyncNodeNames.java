@@ -31,8 +31,9 @@ final class CorosyncNodeNames {
   }
 
   /**
-   * Reads the names of nodes that enter the ring: a reload may have given an id to another node.
-   * All other nodes keep their names, so that each node leaves under the name with which it joined.
+   * Reads the names of nodes that enter the ring, since a reload of corosync.conf may have
+   * reassigned their ids. Nodes already in the ring keep their names, so that each leaves under the
+   * name with which it joined.
    */
   void arrived(Collection<Integer> ids) throws CorosyncException {
     if (!ring.containsAll(ids)) {

@@ -37,7 +37,10 @@ final class Cpg implements AutoCloseable {
   private static final WordFunction DISPATCH = new WordFunction(LIBRARY, "cpg_dispatch");
   private static final WordFunction MULTICAST = new WordFunction(LIBRARY, "cpg_mcast_joined");
 
-  /** Callbacks run on the thread that dispatches, so one set of them serves all connections. */
+  /**
+   * The events that the callbacks collect. Callbacks run on the thread that dispatches, so all
+   * connections can share the same callbacks.
+   */
   private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
 
   private static final NativeBuffer CALLBACKS = callbacks();
@@ -50,10 +53,10 @@ final class Cpg implements AutoCloseable {
   /** A process of a node. */
   record Address(int node, int pid, int reason) {
 
-    /** The reason code for a process that left because its node left. */
+    /** Corosync's reason code for a process that left the group when its node went down. */
     static final int NODE_DOWN = 3;
 
-    /** The reason code for a process that joined because its node joined. */
+    /** Corosync's reason code for a process that entered the group when its node came up. */
     static final int NODE_UP = 4;
 
     boolean cameOrWentWithItsNode() {

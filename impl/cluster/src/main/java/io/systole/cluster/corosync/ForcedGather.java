@@ -13,10 +13,10 @@ import java.util.function.BooleanSupplier;
 /**
  * Makes Corosync form a ring without waiting for its timeouts (ADR 51).
  *
- * <p>A write to {@code runtime.force_gather} ends Corosync's current wait. In a running ring, the
- * write begins a gather, in which the nodes exchange join messages. During a gather, it drops each
- * node whose join message is missing. So the first write needs proof that no gather runs, and the
- * second write needs proof that all other nodes have joined.
+ * <p>This class writes {@code runtime.force_gather} twice. In a running ring, a write begins a
+ * gather, the phase in which the nodes exchange join messages. During a gather, a write drops each
+ * node whose join message is missing. So before the first write no gather may be running, and
+ * before the second write all nodes that are not lost must have sent their join messages.
  */
 final class ForcedGather {
   private static final Duration LIMIT = Duration.ofSeconds(1);
@@ -34,7 +34,8 @@ final class ForcedGather {
     this.settings = settings;
     this.statistics = statistics;
     this.sameRing = sameRing;
-    // After a pause of half the token time Corosync counts join messages, but discards them.
+    // Finish within half the token timeout. After a pause that long, Corosync discards join
+    // messages, although its statistics count them.
     this.deadlineNanos =
         System.nanoTime() + Math.min(LIMIT.toNanos(), nanos(settings, "token") / 2);
   }
@@ -68,7 +69,7 @@ final class ForcedGather {
     }
   }
 
-  /** Begins a gather unless one runs. A running gather sends a join message per join timeout. */
+  /** Begins a gather, unless Corosync sends join messages, which shows that one is running. */
   private void begin() throws CorosyncException {
     long sent = statistics.joinsSent();
     long remainingNanos = nanos(settings, "join") * 3 / 2;
@@ -79,7 +80,7 @@ final class ForcedGather {
       }
       long before = System.nanoTime();
       pause();
-      // Count at most one poll interval, because a pause of the node stops Corosync too.
+      // Count at most one poll interval: while the whole node is paused, Corosync can't send.
       remainingNanos -= Math.min(POLL.toNanos(), System.nanoTime() - before);
     }
   }

@@ -17,7 +17,6 @@ public interface Hosts {
   /** The numeric IPv4 address of a name. */
   Optional<String> addressOf(String name);
 
-  /** Returns the implementation that asks the kernel and the system's resolver. */
   static Hosts system() {
     return SystemHosts.INSTANCE;
   }

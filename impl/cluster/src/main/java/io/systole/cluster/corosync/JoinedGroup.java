@@ -44,7 +44,7 @@ final class JoinedGroup implements ClusterEngine.Group {
 
   private static final Logger LOG = Logger.getLogger(JoinedGroup.class.getName());
 
-  /** How long to wait until an earlier process of this node has left the group. */
+  /** How long to wait for an earlier process of this node to leave the group before joining. */
   private static final Duration PREDECESSOR = Duration.ofSeconds(5);
 
   private static final Duration RETRY = Duration.ofMillis(20);
@@ -164,7 +164,6 @@ final class JoinedGroup implements ClusterEngine.Group {
     }
   }
 
-  /** Ends the membership and notifies the listener. */
   void end(String reason) {
     joined.completeExceptionally(new EngineException(reason));
     if (open) {
@@ -222,7 +221,7 @@ final class JoinedGroup implements ClusterEngine.Group {
   }
 
   private void take(Cpg.News.Members news) throws CorosyncException {
-    // The processes of a node that arrives are reported before its ring.
+    // Corosync reports a new node's processes before the new ring, so read its name now.
     engine.nodes().arrived(news.joined().stream().map(Cpg.Address::node).toList());
     if (!inside && !isIn(news)) {
       return;
@@ -247,7 +246,10 @@ final class JoinedGroup implements ClusterEngine.Group {
     step(new RingGroupEvent.MembersChanged(members.build(), down.build(), turning));
   }
 
-  /** Whether this process has joined. It disconnects if an earlier local process is a member. */
+  /**
+   * Whether this process has joined the group. If another process of this node is still a member of
+   * a group that is not shared, it disconnects and returns false.
+   */
   private boolean isIn(Cpg.News.Members news) {
     Optional<Cpg.Address> self =
         news.members().stream()
@@ -276,10 +278,7 @@ final class JoinedGroup implements ClusterEngine.Group {
     return true;
   }
 
-  /**
-   * Starts the machine on connection, because the ring may be reported before this process has
-   * joined.
-   */
+  /** Creates the group's machine before the join, since Corosync may report the ring first. */
   private void begin() {
     GroupProcess self = new GroupProcess(engine.self(), Integer.toUnsignedLong(engine.pid()));
     runner =
@@ -315,7 +314,7 @@ final class JoinedGroup implements ClusterEngine.Group {
         step(new RingGroupEvent.Received(sender, RingMessageCodec.decode(word)));
       }
     } catch (IOException | Frames.MalformedException | RingMessageCodec.MalformedException e) {
-      // A process that joins during a message of many frames receives only the last frames.
+      // This can be normal: a process that has just joined may lack a message's first frames.
       LOG.log(
           Level.FINE,
           e,
@@ -344,7 +343,7 @@ final class JoinedGroup implements ClusterEngine.Group {
 
   private void send(byte[] message) {
     if (message.length > XmlLimits.MESSAGE.maxBytes()) {
-      // End the membership, so that the sender does not assume that the message was sent.
+      // The message can't be sent. End the membership, so that the sender notices.
       engine.leave(this);
       end(
           "a message of "

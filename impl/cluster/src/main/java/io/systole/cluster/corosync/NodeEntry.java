@@ -68,7 +68,7 @@ record NodeEntry(Map<String, String> values, boolean clearsHighBit, Hosts hosts)
 
   /**
    * Derives the node's name as Pacemaker does: the address if it is a name, or else the host name.
-   * Peers look the address up, so the local node gets no name if they would find a different name.
+   * Empty for the local node if its peers' reverse lookup would give another name than its own.
    */
   private Optional<String> name(String address) {
     if (!InetAddresses.isInetAddress(address)) {

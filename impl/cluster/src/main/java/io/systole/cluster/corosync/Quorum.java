@@ -37,7 +37,10 @@ final class Quorum implements AutoCloseable {
   private static final WordFunction VOTES_FINALIZE = new WordFunction(VOTES, "votequorum_finalize");
   private static final WordFunction VOTES_INFO = new WordFunction(VOTES, "votequorum_getinfo");
 
-  /** Callbacks run on the thread that dispatches, so one set of them serves all connections. */
+  /**
+   * The reports that the callback collects. It runs on the thread that dispatches, so all
+   * connections can share the same callback.
+   */
   private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
 
   private static final NativeBuffer CALLBACKS = callbacks();
@@ -58,7 +61,10 @@ final class Quorum implements AutoCloseable {
    */
   record News(int creator, long sequence, boolean quorate) {}
 
-  /** Sets no callback for the node list: groups receive that list in order with their messages. */
+  /**
+   * Registers only the quorum callback. Each group gets the node list on its own connection, in
+   * order with its messages.
+   */
   private static NativeBuffer callbacks() {
     NativeBuffer model = NativeBuffer.of(Arena.global(), MODEL_BYTES);
     model.bytes().putInt(0, MODEL_V1).putLong(8, WordCallback.of(Quorum::onQuorum));

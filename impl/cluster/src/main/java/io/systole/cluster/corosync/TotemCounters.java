@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A reading of Corosync's statistics. Corosync does not show which nodes' join messages it has
- * received. Two readings can prove it: if Corosync handled only join messages between them, all
- * packets from a node were join messages.
+ * A reading of Corosync's statistics. Corosync does not show from which nodes it has received join
+ * messages, but two readings can: if it handled only join messages between them, every node that
+ * sent a packet has sent a join message.
  *
  * @param packets the number of packets received, by node and link
  * @param joinsSent the number of join messages sent; each also arrives at its sender
@@ -23,7 +23,7 @@ public record TotemCounters(
     long joinsReceived,
     long disturbances,
     long rings) {
-  /** The join messages required per node: one extra, as the counters are not read atomically. */
+  /** Join messages needed per node: one, plus one as the counters are not read atomically. */
   public static final int JOINS_NEEDED = 2;
 
   /** The reasons for not ending a gather. */
@@ -47,7 +47,7 @@ public record TotemCounters(
     long sent = joinsSent - earlier.joinsSent;
     long arrived =
         packets.rowKeySet().stream().mapToLong(node -> packetsSince(earlier, node)).sum();
-    // Another thread counts packets, so some may be unprocessed, perhaps all from one node.
+    // A packet is counted before it is processed. All unprocessed ones may be from one node.
     long waiting = Math.max(0, sent + arrived - (joinsReceived - earlier.joinsReceived));
     boolean complete =
         disturbances == earlier.disturbances

@@ -26,7 +26,7 @@ record TotemStatistics(Cmap statistics, Map<Integer, NodeName> peers) {
           "commit_entered",
           "gather_entered");
 
-  /** Reads all counters. The counters that can invalidate the proof of a join are read last. */
+  /** Reads all counters. Disturbances come last, so that one during the reading is counted. */
   TotemCounters read() throws CorosyncException {
     ImmutableTable<NodeName, Integer, Long> packets = packets();
     long sent = joinsSent();

@@ -13,8 +13,8 @@ import java.util.Collections;
 import java.util.function.Consumer;
 
 /**
- * A function that C calls with up to eight numbers or pointers. All such functions have one
- * signature, for the reason that {@link WordFunction} gives.
+ * A function that C calls with up to eight numbers or pointers. All these callbacks share one
+ * signature, as the C functions behind {@link WordFunction} do.
  */
 @SuppressWarnings("restricted") // being called by C is what it is for
 final class WordCallback {

@@ -66,7 +66,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
   /** How many groups a node may be in. */
   public static final int MAX_GROUPS = 64;
 
-  /** How many messages of processes may wait for a view to be complete. */
+  /** How many outgoing messages may wait until all nodes of a new view have announced. */
   public static final int MAX_WAITING = 10_000;
 
   @Override
@@ -102,8 +102,8 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
   }
 
   /**
-   * Returns the messages that must still be sent in a new view. The announcement covers joins and
-   * leaves.
+   * The waiting payload messages to send in a new view. Waiting joins and leaves are dropped,
+   * because this node's announcement lists its groups.
    */
   private static ImmutableList<GroupMessage> stillSent(GroupsState state) {
     return state.waiting().stream()
@@ -244,7 +244,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     return send(state, new Said(group, serial, payload));
   }
 
-  /** Ends the sender's membership, because dropping its message would leave an unnoticed gap. */
+  /** Removes this node's process from a group, so that it notices that a message was not sent. */
   private static Step<GroupsState, GroupsEffect> endOf(
       GroupsState state, String group, String reason) {
     Step<GroupsState, GroupsEffect> left = leaveRequested(state, group);

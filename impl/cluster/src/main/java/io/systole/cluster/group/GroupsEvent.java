@@ -6,19 +6,16 @@ import io.systole.xml.Element;
 /** The inputs of {@link Groups}. */
 public sealed interface GroupsEvent {
 
-  /** The engine reported a new view of the nodes. */
   record NodesChanged(NodeView view) implements GroupsEvent {}
 
   /** A message arrived from a node (this one included), in the agreed order of its view. */
   record Received(NodeName sender, NodeMessage message) implements GroupsEvent {}
 
-  /** A process of this node asks to join a group. */
   record JoinRequested(String group) implements GroupsEvent {}
 
   /** A process of this node leaves a group, or is removed from it. */
   record LeaveRequested(String group) implements GroupsEvent {}
 
-  /** A process of this node sends a message to its group. */
   record SendRequested(String group, Element payload) implements GroupsEvent {}
 
   /** Some announcements of the new view are overdue; one may have been lost in transit. */

@@ -8,7 +8,6 @@ public enum GroupsRefusal implements Refusal {
   ALREADY_JOINED,
   /** No process of this node is in the requested group. */
   NOT_JOINED,
-  /** The node is in as many groups as it may be. */
   TOO_MANY_GROUPS,
   /** The message belongs to a view other than this node's current view. */
   OTHER_VIEW,
@@ -26,6 +25,6 @@ public enum GroupsRefusal implements Refusal {
   NOT_OUR_VIEW,
   /** No state transfer is running, so no announcement can be overdue. */
   NOT_TRANSFERRING,
-  /** The engine was lost before. */
+  /** This machine has already received {@code EngineLost}, and accepts no more events. */
   LOST
 }

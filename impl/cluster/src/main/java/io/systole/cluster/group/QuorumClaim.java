@@ -10,13 +10,13 @@ package io.systole.cluster.group;
  */
 public record QuorumClaim(int votes, boolean twoNode, boolean released) {
 
-  /** Merges two claims: the stricter quorum rule, and released if either claim is released. */
+  /** Merges two nodes' settings: the stricter quorum rule, and {@code released} if one is. */
   QuorumClaim and(QuorumClaim other) {
     return new QuorumClaim(
         Math.max(votes, other.votes), twoNode && other.twoNode, released || other.released);
   }
 
-  /** Returns this claim, updated for a view with the given number of nodes. */
+  /** Returns these settings after a view of {@code nodes} nodes, which may raise the votes. */
   QuorumClaim seeing(int nodes) {
     int all = Math.max(votes, nodes);
     return new QuorumClaim(all, twoNode && all == 2, released || nodes >= all);

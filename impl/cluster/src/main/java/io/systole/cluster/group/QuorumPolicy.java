@@ -35,7 +35,7 @@ public record QuorumPolicy(int expectedVotes, boolean twoNode, boolean waitForAl
     return new QuorumPolicy(2, true, true);
   }
 
-  /** Returns the claim of a node that has just started. */
+  /** The quorum settings that a node announces when it has just started. */
   QuorumClaim claim() {
     return new QuorumClaim(expectedVotes, twoNode, !waitForAll);
   }

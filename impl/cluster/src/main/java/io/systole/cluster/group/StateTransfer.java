@@ -78,7 +78,7 @@ final class StateTransfer {
     return all.buildOrThrow();
   }
 
-  /** Reports a view without the nodes and processes that left and returned, if there are any. */
+  /** If nodes or processes left and returned, reports an extra view in which they are absent. */
   private static void reportGone(
       GroupsState before,
       GroupsState after,
@@ -101,7 +101,7 @@ final class StateTransfer {
     effects.add(new TellView(group, new View(id, nodes, stayed, quorum.quorum(), quorate)));
   }
 
-  /** Returns the names that are new, or whose value is equal before and after. */
+  /** The nodes that did not leave and return: they are new, or have the same value as before. */
   private static <V> ImmutableSortedSet<NodeName> kept(
       Set<NodeName> names,
       ImmutableSortedMap<NodeName, V> before,

@@ -25,7 +25,10 @@ final class Channel {
 
   private static final Logger LOG = Logger.getLogger(Channel.class.getName());
 
-  /** Added to twice the silence timeout: the wait until the node's previous run counts as ended. */
+  /**
+   * How long a join waits, on top of twice the silence timeout, for this node's previous run to
+   * leave the view.
+   */
   private static final Duration LAST_LIFE = Duration.ofSeconds(4);
 
   private final JGroupsOptions options;
@@ -155,7 +158,7 @@ final class Channel {
     }
   }
 
-  /** Sets the number of messages that wait for a view to complete. */
+  /** Counts messages that wait for a new view towards the limit at which senders block. */
   void hold(int messages) {
     outbox.hold(messages);
   }
@@ -192,7 +195,6 @@ final class Channel {
     return cause;
   }
 
-  /** Receives views and messages from JGroups. */
   private final class Incoming implements Receiver {
 
     @Override
@@ -212,7 +214,7 @@ final class Channel {
         Envelope envelope =
             Envelope.read(message.getArray(), message.getOffset(), message.getLength());
         if (!envelope.isOrdered()) {
-          // The sequencer relays this message. Waiting for queue space slows a too fast sender.
+          // This node has to relay the message. Waiting for queue space slows its sender down.
           outbox.awaitRoom();
         }
         listener.arrived(message.getSrc(), envelope);

@@ -20,7 +20,7 @@ import javax.crypto.spec.HKDFParameterSpec;
  */
 public final class ClusterKey {
 
-  /** A shorter key could be guessed. */
+  /** The minimum length of the secret. A shorter secret could be guessed. */
   public static final int MIN_BYTES = 16;
 
   private static final int MAX_BYTES = 4096;
@@ -59,7 +59,7 @@ public final class ClusterKey {
    * @throws EngineException if the file is missing, or users beyond its owner and group can read it
    */
   public static ClusterKey read(Path file) throws EngineException {
-    // A rotation renames FILE.next to FILE. Reading FILE last never misses that key.
+    // Read FILE last, so that a rotation that renames FILE.next to FILE can't hide that key.
     ImmutableList.Builder<ClusterKey> others = ImmutableList.builder();
     for (String suffix : ImmutableList.of(".next", ".previous")) {
       Path other = Path.of(file + suffix);

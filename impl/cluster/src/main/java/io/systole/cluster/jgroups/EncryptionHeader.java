@@ -8,9 +8,7 @@ import org.jgroups.Header;
 import org.jgroups.stack.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The unencrypted header of a message. It identifies the session whose key decrypts the message.
- */
+/** The unencrypted header of a message. Its salt selects the key that decrypts the message. */
 public final class EncryptionHeader extends Header {
 
   static final short MAGIC = 2410;

@@ -180,7 +180,7 @@ public final class EncryptionLayer extends Protocol {
     }
   }
 
-  /** Whether the outer sender and addressing mode match the authenticated inner message. */
+  /** Whether the plain and the decrypted message agree on the sender, and on multicast or not. */
   private static boolean sameWay(Message outer, Message inner) {
     Address source = inner.getSrc();
     return source != null

@@ -32,7 +32,7 @@ final class Envelope {
     return new Envelope(false, view, sender, payload);
   }
 
-  /** Returns this message marked as ordered, which is how the sequencer passes it on. */
+  /** Returns a copy that is marked as ordered. The sequencer sends that copy to all nodes. */
   Envelope inOrder() {
     return new Envelope(true, view, sender, payload);
   }

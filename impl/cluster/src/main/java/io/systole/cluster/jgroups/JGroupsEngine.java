@@ -51,8 +51,8 @@ public final class JGroupsEngine implements ClusterEngine {
   private final ConcurrentSkipListMap<String, JGroupsGroup> owners = new ConcurrentSkipListMap<>();
 
   /**
-   * The listener of each group. Only the loop uses it, because a new owner must wait for the
-   * messages in transit.
+   * The membership that receives each group's events. Only the loop thread changes it, so that a
+   * new membership does not receive the queued events of the previous one.
    */
   private final TreeMap<String, JGroupsGroup> heard = new TreeMap<>();
 
@@ -211,7 +211,7 @@ public final class JGroupsEngine implements ClusterEngine {
       if (!(message.body() instanceof GroupMessage.Said said)) {
         throw new IllegalStateException("a node's own message is too large", e);
       }
-      // End the membership, so that the sender does not assume that the message was sent.
+      // The message can't be sent. End the membership, so that the sender notices.
       owner(said.group()).ifPresent(owner -> end(owner, String.valueOf(e.getMessage())));
     }
   }

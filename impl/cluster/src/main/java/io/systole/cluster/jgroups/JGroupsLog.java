@@ -10,10 +10,10 @@ final class JGroupsLog {
   /** A strong reference, because the JDK forgets the level of an unreferenced logger. */
   private static final Logger ROOT = Logger.getLogger("org.jgroups");
 
-  /** Turned off: it warns of every connection whose peer stops, and views already report that. */
+  /** This logger is off: it warns whenever a peer stops, which the views already report. */
   private static final Logger CONNECTIONS = Logger.getLogger("org.jgroups.protocols.TCP");
 
-  /** Limited to errors: it warns of messages that are in transit when a node leaves. */
+  /** This logger shows only errors: it warns of messages in transit when a node leaves. */
   private static final Logger UNICASTS = Logger.getLogger("org.jgroups.protocols.UNICAST3");
 
   private JGroupsLog() {}

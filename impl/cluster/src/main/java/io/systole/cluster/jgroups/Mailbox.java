@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The task queue of one thread. The number of messages from the network is limited, which slows
- * down a sender that is too fast. Tasks from this node never wait, because the thread could
- * deadlock on itself.
+ * The task queue of one thread. The number of queued messages is limited, which slows down a sender
+ * that is too fast. Adding other tasks never blocks, because the reading thread adds tasks too, and
+ * could deadlock on itself.
  */
 final class Mailbox {
 
@@ -50,7 +50,7 @@ final class Mailbox {
     });
   }
 
-  /** Releases all blocked callers when the queue is no longer read. */
+  /** Unblocks the threads that wait to add a message. Call it when the reading thread ends. */
   void open() {
     room.release(MAX_MESSAGES);
   }

@@ -24,7 +24,10 @@ final class NodeAddress {
   private static final String VERSION = "v";
   private static final String OUR_VERSION = Integer.toString(GroupCodec.VERSION);
 
-  /** The key prefix of the member list: {@code m0} and so on, as a value has at most 255 bytes. */
+  /**
+   * The member list is split over {@code m0}, {@code m1} and further keys, because one value holds
+   * at most 255 bytes.
+   */
   private static final String MEMBERS = "m";
 
   private static final int MEMBERS_PER_VALUE = 63;

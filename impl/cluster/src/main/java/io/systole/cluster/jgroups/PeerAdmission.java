@@ -70,16 +70,14 @@ final class PeerAdmission implements EncryptionLayer.Listener {
     return options.members().containsValue(address);
   }
 
-  /**
-   * Admits all members of a view that a configured member has formed, so that the view stays
-   * stable.
-   */
+  /** Admits all members of the new view, even unlisted ones, so that the view stays stable. */
   void entered(View view) {
     present = Set.copyOf(view.getMembers());
   }
 
   /**
-   * Also admits nodes of another version, whose name is unknown. {@link ViewMembers} omits them.
+   * Admits nodes of another protocol version too, since their names can't be read. {@link
+   * ViewMembers} leaves them out later.
    */
   @Override
   public boolean admits(Address source) {

@@ -59,12 +59,11 @@ final class SendQueue {
     }
   }
 
-  /** Sets how many further messages will be sent once a view is complete. */
+  /** Counts messages that wait for a new view towards the limit at which senders block. */
   void hold(int messages) {
     limiter.hold(messages);
   }
 
-  /** Waits while there are too many messages to send. */
   void awaitRoom() {
     limiter.awaitRoom();
   }

@@ -30,8 +30,9 @@ final class Sequencing {
   private static final Logger LOG = Logger.getLogger(Sequencing.class.getName());
 
   /**
-   * The most messages buffered until their view arrives. Only announcements can be early (one per
-   * node, plus repeats), because a view is complete only after this node's announcement.
+   * The most messages buffered for a view that this node has not entered yet. Only announcements
+   * arrive that early (one per node, plus repeats): other messages wait for this node's
+   * announcement.
    */
   private static final int MAX_EARLY = 4096;
 
@@ -66,7 +67,6 @@ final class Sequencing {
     this.sink = sink;
   }
 
-  /** Handles a new view from JGroups. */
   void entered(View view) {
     ViewMembers roster = new ViewMembers(view);
     roster.strangers().forEach(this::reportStranger);

@@ -46,7 +46,7 @@ record Suspicion(ViewId view, NodeName suspect) {
     }
   }
 
-  /** Passes the suspect to JGroups as a failure detector would, unless the view has ended. */
+  /** Has JGroups verify the suspect like any suspected member, unless {@code view} is over. */
   void raise(JChannel channel) {
     View present = channel.getView();
     if (present == null) {

@@ -22,7 +22,6 @@ public final class Frames {
 
   private static final int HEAD = 1 + Integer.BYTES + Integer.BYTES;
 
-  /** The size limit of a reassembled message, in bytes. */
   private final int maxMessage;
 
   private byte @Nullable [] begun;

@@ -19,11 +19,12 @@ import io.systole.kernel.Step;
 import java.util.TreeSet;
 
 /**
- * The steps of a process that joins an existing ring, until it has received the group's state.
+ * The steps of a process that joins an existing ring, until a member has sent it the group's state.
  *
- * <p>If all earlier members leave before they answer, no process has the state. The joining
- * processes notice that, because they receive each other's requests and no answer. After a timeout,
- * the process that sorts first answers its own request, and numbers the views from a new base.
+ * <p>If all earlier members leave before they answer, no process has that state. The joining
+ * processes notice this, because they receive each other's requests and no answer. After a timeout,
+ * the process that sorts first answers its own request, and numbers the views from a new random
+ * start.
  */
 final class JoiningMember {
 
@@ -32,7 +33,7 @@ final class JoiningMember {
 
   private JoiningMember() {}
 
-  /** The engine may report the current ring before or after it admits the process. */
+  /** Handles events before the process is in the group. The ring may be reported that early. */
   static Step<RingGroupState, RingGroupEffect> outside(RingGroupState state, RingGroupEvent event) {
     return switch (event) {
       case RingChanged changed -> Step.to(state.draft().ring(changed.ring()).build());
@@ -81,7 +82,7 @@ final class JoiningMember {
     };
   }
 
-  /** Asks for the state, again if necessary. The answer covers all events received so far. */
+  /** Requests the group's state. Buffered events are dropped, as the answer will cover them. */
   private static Step<RingGroupState, RingGroupEffect> ask(RingGroupState state, Asking asking) {
     RingGroupState next =
         state
@@ -191,7 +192,7 @@ final class JoiningMember {
     return state.draft().standing(new Asking(asking.heard(), since, asking.asking())).build();
   }
 
-  /** Whether all members are asking for the state, and this process sorts first among them. */
+  /** Whether no member has the group's state, and this process sorts first and must create it. */
   private static boolean mustFind(RingGroupState state, Asking asking) {
     ImmutableSortedSet<GroupProcess> members = members(state, asking);
     return asking.heard()

@@ -8,7 +8,7 @@ package io.systole.cluster.ring;
  */
 public record QuorumState(boolean quorate, int quorum) {
 
-  /** Combines two reports about one ring into the stricter state. */
+  /** Merges two reports of one ring: quorate only if both are, and with the greater quorum. */
   QuorumState and(QuorumState other) {
     return new QuorumState(quorate && other.quorate, Math.max(quorum, other.quorum));
   }

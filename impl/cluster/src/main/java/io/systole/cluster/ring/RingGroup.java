@@ -66,7 +66,7 @@ public final class RingGroup implements Machine<RingGroupState, RingGroupEvent, 
       return Step.to(state, new Multicast(new RingMessage.Said(state.ringId(), payload)));
     }
     if (state.waiting().size() >= MAX_WAITING) {
-      // End the membership, because dropping the message would leave an unnoticed gap.
+      // The message can't be queued. End the membership, so that the sender notices.
       return Step.to(
           state.draft().waiting(ImmutableList.of()).build(),
           new TellDisconnected("more than " + MAX_WAITING + " messages wait for a view"));

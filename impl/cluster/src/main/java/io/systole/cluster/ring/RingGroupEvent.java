@@ -12,7 +12,7 @@ public sealed interface RingGroupEvent {
    *
    * @param members all processes that are in the group now
    * @param down the nodes whose loss removed processes from the group
-   * @param turning whether a new ring is the cause; that ring is reported next
+   * @param turning whether a change of the ring caused this event; the new ring is reported next
    */
   record MembersChanged(
       ImmutableSortedSet<GroupProcess> members, ImmutableSortedSet<NodeName> down, boolean turning)

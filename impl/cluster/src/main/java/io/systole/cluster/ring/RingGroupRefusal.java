@@ -12,7 +12,6 @@ public enum RingGroupRefusal implements Refusal {
   UNKNOWN_SENDER,
   /** The message is meant for another process, or belongs to an earlier request. */
   NOT_FOR_US,
-  /** The reported ring is already known. */
   NOTHING_NEW,
   /** This process has not yet received the group's state. */
   UNSETTLED,

@@ -38,20 +38,20 @@ public record RingGroupState(
     Optional<View> told,
     ImmutableList<Element> waiting) {
 
-  /** The limit for a base, which leaves the upper half of a ring's view numbers for counting. */
+  /** The limit of the random start of the view count: half of a ring's view numbers. */
   public static final long BASES = RingViews.VIEWS_A_RING / 2;
 
-  /** Whether a process has the state that was agreed before it joined. */
+  /** How far this process is in obtaining the state that the group's members share. */
   public sealed interface Standing {
 
     /** The engine has not admitted the process to the group yet. */
     record Outside() implements Standing {}
 
     /**
-     * The process has asked for the group's state.
+     * The process has asked the other members for the group's state.
      *
-     * @param heard whether its own request was delivered; later events wait for the answer
-     * @param since the events since its own request was delivered
+     * @param heard whether it has received its own request; from then on it buffers events
+     * @param since the buffered events, which it replays after the answer
      * @param asking the other processes that have asked and were not answered
      */
     record Asking(

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 /** Builds and numbers the views of a group in a ring. */
 final class RingViews {
 
-  /** The view numbers reserved per ring: more than {@link RingGroupState#base} plus all views. */
+  /** How many view numbers each ring has. Its count may start at {@link RingGroupState#base}. */
   static final long VIEWS_A_RING = 1L << 38;
 
   private static final long RINGS_PER_ERA = Long.MAX_VALUE / VIEWS_A_RING + 1;
@@ -27,7 +27,6 @@ final class RingViews {
     return id.equals(id(ring, id.number() % VIEWS_A_RING));
   }
 
-  /** Builds the view for a ring, a view count, the members and the quorum state. */
   static View of(Ring ring, long change, Iterable<GroupProcess> members, QuorumState quorum) {
     ImmutableSortedSet.Builder<NodeName> nodes = ImmutableSortedSet.naturalOrder();
     for (GroupProcess member : members) {
@@ -35,13 +34,13 @@ final class RingViews {
         nodes.add(member.node());
       }
     }
-    // With an arbiter's votes, fewer nodes can be quorate than the quorum number requires.
+    // An arbiter's votes can make a ring quorate that has fewer nodes than the quorum.
     int needed =
         quorum.quorate() ? Math.min(quorum.quorum(), ring.nodes().size()) : quorum.quorum();
     return new View(id(ring.id(), change), ring.nodes(), nodes.build(), needed, quorum.quorate());
   }
 
-  /** The extra view before {@code view}, which lacks the nodes that left and returned. */
+  /** {@code view} without the nodes that left and returned. It is reported before that view. */
   static View without(View view, ImmutableSortedSet<NodeName> gone, NodeName self) {
     Predicate<NodeName> stayed = node -> !gone.contains(node);
     ImmutableSortedSet<NodeName> nodes = kept(view.nodes(), stayed);

@@ -117,7 +117,7 @@ final class SyncedMember {
   private static Step<RingGroupState, RingGroupEffect> ringChanged(
       RingGroupState state, Knowledge knowledge, Ring ring) {
     if (state.ring().isEmpty()) {
-      // This is the first report of the existing ring, so the known state remains valid.
+      // No new ring: the engine reports the current one for the first time. Keep the state.
       return claim(state.draft().ring(ring).settled(knowledge).build());
     }
     if (ring.equals(state.ring().get())) {
@@ -159,7 +159,7 @@ final class SyncedMember {
     if (sender.equals(state.self())) {
       return Step.refuse(state, RingGroupRefusal.NOT_FOR_US);
     }
-    // A process that asks again has missed messages, so it first counts as having left.
+    // A member that asks again has missed messages, so report it as leaving and joining.
     Step<RingGroupState, RingGroupEffect> gone = present(state, knowledge, sender, false);
     Step<RingGroupState, RingGroupEffect> back =
         present(gone.state(), known(gone.state()), sender, true);
@@ -203,7 +203,7 @@ final class SyncedMember {
         agreed.isPresent() ? agreed : knowledge.agreed());
   }
 
-  /** Reports the next view, if it is complete and differs from the last. */
+  /** Reports a new view if the ring and its quorum are known, and something has changed. */
   private static Step<RingGroupState, RingGroupEffect> complete(RingGroupState state) {
     if (state.turning()
         || state.ring().isEmpty()
@@ -225,8 +225,8 @@ final class SyncedMember {
   }
 
   /**
-   * Reports a view and sends the messages that waited for it. If nodes left and returned, a view
-   * without them comes first.
+   * Reports a view and sends the messages that waited for it. If nodes left and returned, it first
+   * reports a view without those nodes.
    */
   private static RingGroupState told(
       RingGroupState state, View view, ImmutableList.Builder<RingGroupEffect> effects) {

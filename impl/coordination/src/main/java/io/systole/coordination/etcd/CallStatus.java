@@ -21,7 +21,6 @@ record CallStatus(int code, String text) {
         : of(StoreCalls.error(failure));
   }
 
-  /** Returns an exception that carries this status, for failing a future. */
   RuntimeException failure() {
     return new Failure(this);
   }

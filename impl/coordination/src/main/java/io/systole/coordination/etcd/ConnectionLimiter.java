@@ -18,12 +18,11 @@ import java.util.stream.Collectors;
  * user is closed. Only the port's thread may use this class.
  */
 final class ConnectionLimiter {
-  /** How often {@link #sweep} is to be called. */
   static final Duration SWEEP = Duration.ofMillis(500);
 
   private static final Logger LOG = Logger.getLogger(ConnectionLimiter.class.getName());
 
-  /** The shorter timeout for connections that hold much memory while an answer waits for it. */
+  /** The stall timeout of a connection that holds much memory while other answers need it. */
   private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
 
   private static final Duration LOG_PAUSE = Duration.ofMinutes(1);
@@ -73,21 +72,22 @@ final class ConnectionLimiter {
       }
     }
     wake();
-    // Always resume one answer: open calls alone may fill half the budget, and block it forever.
+    // Resume one answer even without room. Otherwise it would wait forever if open calls alone fill
+    // half the memory budget.
     if (!waiting.isEmpty()) {
       waiting.removeLast().run();
     }
   }
 
   /**
-   * Whether a large answer may be encoded now. Otherwise the answer waits, so that a change for
-   * many watchers does not overrun the budget.
+   * Whether the memory budget has room to encode a large answer now. Without this check, one change
+   * that goes to many watchers could overrun the budget.
    */
   boolean hasRoom() {
     return bytes < limits.bytes() / 2;
   }
 
-  /** Runs {@code turn} when it may encode one large part. The newest waiter runs first. */
+  /** Queues an answer that waits for memory to encode a large part. The newest runs first. */
   void queue(Runnable turn) {
     waiting.add(turn);
   }
@@ -96,7 +96,7 @@ final class ConnectionLimiter {
     waiting.remove(turn);
   }
 
-  /** Resumes waiting answers while the budget has room. */
+  /** Resumes the answers that wait for memory, while the memory budget has room. */
   void wake() {
     if (!waking) {
       waking = true;
@@ -143,14 +143,14 @@ final class ConnectionLimiter {
         Comparator.comparingLong(own -> own.stream().mapToLong(measure).sum()));
   }
 
-  /** Weighs held bytes by the stall time, because a healthy client holds its bytes only briefly. */
+  /** The connection with the most bytes times stall time. Healthy clients stall only briefly. */
   private static Connection costliest(List<Connection> candidates) {
     long now = System.nanoTime();
     return Collections.max(
         candidates, Comparator.comparingLong(one -> one.held() * (1 + stalledSeconds(one, now))));
   }
 
-  /** Whole seconds, so that a request which is just arriving does not count as stalled. */
+  /** The stall time in whole seconds, so that a request that is just arriving counts as 0. */
   private static long stalledSeconds(Connection connection, long now) {
     return TimeUnit.NANOSECONDS.toSeconds(connection.stalledNanos(now));
   }

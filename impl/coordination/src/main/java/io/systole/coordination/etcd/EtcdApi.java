@@ -99,7 +99,7 @@ public final class EtcdApi {
         .ifPresent(connection::admit);
   }
 
-  /** Begins a call, before its request is read. Call it on the port's thread. */
+  /** Authenticates and opens a call before its request is read. Call it on the port's thread. */
   OpenCall open(EtcdMethod method, Caller caller, Connection connection, ResponseWriter out)
       throws StoreException {
     StoreCalls all =

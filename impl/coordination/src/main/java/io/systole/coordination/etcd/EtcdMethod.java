@@ -45,8 +45,8 @@ record EtcdMethod(
   }
 
   /**
-   * A method that has one answer per request. If the client leaves a call of the shape {@code
-   * WAITING}, the handler's future is cancelled.
+   * Creates a method that has one answer per request. With the shape {@code WAITING}, the handler's
+   * future is cancelled if the client gives up the call.
    */
   @SuppressWarnings("unchecked") // requests are parsed by the empty one
   static <Q extends Message> EtcdMethod answering(
@@ -67,7 +67,6 @@ record EtcdMethod(
     return new EtcdMethod(grpc, ImmutableList.of(), shape, request, open);
   }
 
-  /** Returns a copy of this method with the given paths in the JSON gateway. */
   EtcdMethod at(String... paths) {
     return new EtcdMethod(grpc, ImmutableList.copyOf(paths), shape, request, open);
   }

@@ -108,7 +108,7 @@ public final class EtcdServer implements AutoCloseable {
     SSLEngine engine = context.createSSLEngine();
     engine.setUseClientMode(false);
     engine.setNeedClientAuth(true);
-    // Prefer HTTP/1.1. gRPC clients offer only h2, so they still get h2.
+    // Choose HTTP/1.1 if the client offers it. gRPC clients offer only h2 (HTTP/2).
     engine.setHandshakeApplicationProtocolSelector((_, offered) ->
         Stream.of("http/1.1", "h2").filter(offered::contains).findFirst().orElse(""));
     return engine;
@@ -165,8 +165,9 @@ public final class EtcdServer implements AutoCloseable {
   }
 
   /**
-   * Lets answers share a flush. Unlike its superclass, it does not flush when the buffer fills up.
-   * Such a flush could come between the two writes of a frame, and put other frames between them.
+   * Combines the flushes of several answers. Unlike its superclass, it does not flush when the
+   * write buffer fills up: an HTTP/2 frame takes two writes, and such a flush could put other
+   * frames between them.
    */
   private static final class SharedFlushes extends FlushConsolidationHandler {
     SharedFlushes() {
@@ -179,7 +180,10 @@ public final class EtcdServer implements AutoCloseable {
     }
   }
 
-  /** Stops reading from a client that does not read, as even a ping or refusal causes output. */
+  /**
+   * Stops reading from a client that does not read its answers. Otherwise the output would keep
+   * growing, since even pings and refused requests are answered.
+   */
   private static final class Backlog extends ChannelInboundHandlerAdapter {
     private final Connection connection;
     private long charged;

@@ -17,7 +17,7 @@ final class HealthEndpoints {
   private final EtcdApi.Site site;
   private final WatchHub hub;
 
-  /** Health checks share one read, so that anonymous clients cannot fill the server's queue. */
+  /** The test read that concurrent health checks share, so they can't fill the read queue. */
   private CompletableFuture<Boolean> read = CompletableFuture.completedFuture(false);
 
   /** An HTTP answer. Its status is 200 if it is {@code good}, and otherwise 503. */

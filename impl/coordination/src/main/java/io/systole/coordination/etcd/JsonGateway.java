@@ -147,7 +147,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  /** The size limit of a body. It is doubled because Base64 and field names make JSON longer. */
+  /** The size limit of a JSON body: twice the protobuf limit, for Base64 and field names. */
   private static int limit(OpenCall call) {
     return 2 * call.method().maxBytes();
   }

@@ -14,10 +14,16 @@ import java.util.function.Supplier;
  * clients then turn to another node. Only the server's thread may use this class.
  */
 final class LeaderGuard {
-  /** The grace time without quorum: other nodes may go on, and local watchers would fall behind. */
+  /**
+   * How long calls stay open without quorum. It is short, because other nodes may go on, and
+   * watchers on this node would fall behind.
+   */
   private static final Duration WITHOUT_QUORUM = Duration.ofSeconds(3);
 
-  /** The grace time with quorum. It covers a two-node fencing, to spare Kubernetes a relist. */
+  /**
+   * How long calls stay open while the node has quorum but does not serve. It outlasts a fencing in
+   * a two-node cluster, so that Kubernetes need not list all keys again.
+   */
   private static final Duration WITH_QUORUM = Duration.ofSeconds(25);
 
   private final StoreServer server;

@@ -43,7 +43,10 @@ final class LockWaiter {
   private LeaderKey own = LeaderKey.getDefaultInstance();
   private long writtenAt;
 
-  /** Whether cancelling may delete the key. Not if it may be a lock held from an earlier call. */
+  /**
+   * Whether a cancelled wait deletes the client's key. False if an earlier call created the key,
+   * and may hold the lock with it.
+   */
   private boolean removable;
 
   private LockWaiter(StoreCalls calls, WatchHub hub, ByteString name) {

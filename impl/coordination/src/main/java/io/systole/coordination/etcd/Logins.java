@@ -44,7 +44,7 @@ public final class Logins {
   private final InstantSource clock;
   private final LoadingCache<String, Optional<HashFunction>> signers;
 
-  /** A hash of each user's last correct password, under a key that only this object has. */
+  /** Each user's last correct password, hashed with a random key that only this object has. */
   private final Map<String, HashCode> accepted = new ConcurrentHashMap<>();
 
   private final HashFunction disguise =
@@ -53,10 +53,9 @@ public final class Logins {
   /** Checks passwords on one thread, because the check is slow by design. */
   private final Worker checker = new Worker("logins", MAX_WAITING);
 
-  /** Checks passwords that were correct before, so they do not wait behind password guessing. */
+  /** A second checker for passwords that were correct before, so guessers cannot delay them. */
   private final Worker rechecker = new Worker("repeated-logins", MAX_WAITING_AGAIN);
 
-  /** The source of the users' passwords. */
   public interface Accounts {
     /** Whether {@code password} is the user's password. The call may block. */
     boolean admits(String user, String password);
@@ -129,7 +128,10 @@ public final class Logins {
         .orElseThrow(() -> new StoreException(StoreError.WRONG_PASSWORD));
   }
 
-  /** The user of a valid token. The issuing node's clock may be ahead of this node's clock. */
+  /**
+   * The user of a valid token. An issue time in the near future is accepted, because the clock of
+   * the issuing node may be ahead.
+   */
   private Optional<String> byToken(String token) {
     List<String> parts = Splitter.on('.').splitToList(token);
     Long issued = parts.size() == 3 ? Longs.tryParse(parts.get(1)) : null;

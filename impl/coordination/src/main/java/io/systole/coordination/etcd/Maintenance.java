@@ -35,7 +35,7 @@ final class Maintenance {
   private static final String SERVICE = "etcdserverpb.Maintenance/";
   private static final int MAX_WAITING_HASHES = 8;
 
-  /** The store is full when less than 1/16 is free and a request of maximum size does not fit. */
+  /** NOSPACE is raised when under 1/16 of the store is free and the largest request can't fit. */
   private static final int FREE_SHARE = 16;
 
   private final EtcdApi.Site site;

@@ -8,7 +8,10 @@ import java.util.function.Supplier;
 
 /** Passes the requests of one call from the port's thread to the server's thread. */
 final class OpenCall {
-  /** Smaller requests are not charged: the call's charge and the server's mailbox cover them. */
+  /**
+   * Smaller requests are not charged to the memory budget. The fixed charge per call and the
+   * server's mailbox cover them.
+   */
   private static final int UNCHARGED_BYTES = 1024;
 
   private final EtcdMethod method;
@@ -48,7 +51,7 @@ final class OpenCall {
     loop.execute(() -> conversation().lastRequest());
   }
 
-  /** Cancels the conversation when the call has ended, for whatever reason. */
+  /** Cancels the call's handler. Call it when the call has ended, for whatever reason. */
   void cancel() {
     if (method.shape() != EtcdMethod.Shape.PLAIN) {
       loop.execute(() -> conversation.ifPresent(CallHandler::cancel));

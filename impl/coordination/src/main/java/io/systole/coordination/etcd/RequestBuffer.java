@@ -12,7 +12,7 @@ final class RequestBuffer {
     this.connection = connection;
   }
 
-  /** Starts the timeout of a request. The request's first byte starts it too. */
+  /** Starts the time within which the client must send a whole request, unless it is running. */
   void expect() {
     connection.await(this);
   }

@@ -20,7 +20,7 @@ import java.util.logging.Logger;
 final class ResponseWriter implements Responses {
   private static final int WINDOW_BYTES = 4 * MessagePart.BYTES;
 
-  /** The charge for a list element that is not encoded yet. Its data is shared with the store. */
+  /** The bytes charged per unencoded list element. Few, as its data is shared with the store. */
   private static final int ELEMENT_BYTES = 64;
 
   private static final int MAX_LIST_CHARGE = 16 << 20;

@@ -49,7 +49,7 @@ final class SnapshotStream implements CallHandler {
     running.remove(this);
   }
 
-  /** Sends the next piece, and continues when the client has read. Any thread may call this. */
+  /** Sends the snapshot's next piece, and another when the client has room. Thread-safe. */
   private void send(ResponseHeader header, Iterator<ByteString> pieces) {
     out.endOnFailure(
         writer.run(() -> {

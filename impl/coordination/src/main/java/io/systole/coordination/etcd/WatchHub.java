@@ -43,13 +43,13 @@ final class WatchHub {
     /** Receives the changes of its keys up to the committed revision, the oldest first. */
     void changed(List<KeyEvent> events);
 
-    /** The history lacks changes from revision {@code from} on, which may concern these keys. */
+    /** Changes of its keys from revision {@code from} on may be lost, as they were compacted. */
     void missed(long from);
 
     /** Runs every 5 s, after all changes were delivered. */
     default void progress() {}
 
-    /** A watcher that runs {@code look} whenever one of the keys may have changed. */
+    /** Creates a watcher that runs {@code look} whenever a key in {@code keys} may have changed. */
     static Watcher of(KeyRange keys, Runnable look) {
       return new Watcher() {
         @Override
@@ -75,7 +75,7 @@ final class WatchHub {
     this.loop = loop;
   }
 
-  /** The watcher receives the changes after the revision of the last {@link #advance}. */
+  /** Adds a watcher. It receives the changes made after the last call of {@link #advance}. */
   void add(Watcher watcher) {
     if (byPrefix.isEmpty()) {
       progressAt = server.now();

@@ -48,7 +48,7 @@ final class WatchStream implements CallHandler {
     this.calls = calls;
     this.hub = hub;
     this.out = out;
-    // A replica that has not served yet does not know at which revision a new watch begins.
+    // Handle requests only after a read, which gives the revision at which new watches begin.
     this.handled = calls.server().read(false);
   }
 
@@ -127,8 +127,9 @@ final class WatchStream implements CallHandler {
   }
 
   /**
-   * Lets the lagging watches catch up, in turn. The answer to a progress request waits for them,
-   * because it promises that every watch has sent all changes up to its revision.
+   * Lets the lagging watches catch up, one after another. A progress request is answered only after
+   * that, because the answer promises that every watch has sent all changes up to the answer's
+   * revision.
    */
   private void catchUp() {
     Store store = hub.advance();
@@ -139,7 +140,8 @@ final class WatchStream implements CallHandler {
       resumeLater();
     } else if (progressWanted && !cancelled) {
       progressWanted = false;
-      // Do not answer while a watch starts in the future: the client would move its start back.
+      // A client resumes its watches after the answer's revision. That would be too early for a
+      // watch that starts at a future revision, so do not answer then.
       if (watches.values().stream().allMatch(Watch::hasBegun)) {
         out.send(response(NO_WATCH).build());
       }
@@ -161,7 +163,7 @@ final class WatchStream implements CallHandler {
     private final WatchCreate request;
     private final KeyRange keys;
 
-    /** The first revision whose changes may still have to be sent. */
+    /** The revision at which this watch continues. It has sent all earlier changes. */
     private long next;
 
     private boolean idle = true;
@@ -219,7 +221,7 @@ final class WatchStream implements CallHandler {
       }
     }
 
-    /** Ends the watch. A nonzero {@code compacted} is the revision of the causing compaction. */
+    /** Ends the watch. {@code compacted} is the oldest kept revision if it fell behind, else 0. */
     void end(long compacted) {
       watches.remove(id);
       lagging.remove(this);
@@ -228,7 +230,7 @@ final class WatchStream implements CallHandler {
       out.send(response(id).setCanceled(true).setCompactRevision(compacted).build());
     }
 
-    /** Sends whole revisions while there is room, and returns whether all were sent. */
+    /** Sends events, a whole revision at a time, while the client has room. True if all went. */
     private boolean send(Stream<KeyEvent> events) {
       PeekingIterator<KeyEvent> rest =
           Iterators.peekingIterator(Iterators.filter(events.iterator(), this::wants));

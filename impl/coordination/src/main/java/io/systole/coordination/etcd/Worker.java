@@ -12,7 +12,6 @@ import java.util.concurrent.RejectedExecutionException;
 final class Worker {
   private final Executor thread;
 
-  /** A computation that may fail with an error of the store. */
   @FunctionalInterface
   interface Task<T> {
     T run() throws StoreException;

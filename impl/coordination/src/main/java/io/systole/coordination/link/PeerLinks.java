@@ -55,8 +55,8 @@ public final class PeerLinks implements AutoCloseable {
   private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(5);
 
   /**
-   * The read timeout. It is shorter than the silence after which a replica is left out of rounds,
-   * because the engine may still reach that replica.
+   * The read timeout. A silent connection must be closed before its replica is left out of the
+   * store's rounds, because the engine may still reach that replica.
    */
   private static final Duration SILENCE = Duration.ofMillis(1400);
 
@@ -80,7 +80,7 @@ public final class PeerLinks implements AutoCloseable {
   private final SequencedSet<Channel> handshakes = new LinkedHashSet<>();
   private ImmutableMap<NodeName, LinkAddress> peers = ImmutableMap.of();
 
-  /** The receiver is called on the thread of the connections. */
+  /** Creates the links. {@code receiver} is called on the one thread that serves them all. */
   public PeerLinks(NodeName self, LinkKey key, BiConsumer<NodeName, ReplicaMessage> receiver)
       throws IOException, GeneralSecurityException {
     this.self = self;
@@ -197,7 +197,7 @@ public final class PeerLinks implements AutoCloseable {
     var _ = channel.closeFuture().addListener(_ -> handshakes.remove(channel));
   }
 
-  /** One connection. It is used after the peer's first message, which proves mutual trust. */
+  /** One connection. It is used once the peer's first message shows that it accepts this key. */
   private final class Link extends SimpleChannelInboundHandler<ByteBuf> {
     private final SSLEngine engine;
     private Optional<NodeName> peer = Optional.empty();
@@ -239,7 +239,7 @@ public final class PeerLinks implements AutoCloseable {
       var _ = context.close();
     }
 
-    /** Registers the connection. It checks the key again: a resumed TLS session skips the check. */
+    /** Registers the connection. It checks the peer's key, since resumed TLS sessions skip that. */
     private NodeName register(Channel channel) throws SSLPeerUnverifiedException {
       NodeName node =
           owner(LinkKey.fingerprint(engine.getSession().getPeerCertificates()[0]))

@@ -9,15 +9,15 @@ import io.systole.kernel.Step;
 import java.util.Optional;
 
 /**
- * Decides which members receive the confirmation of a stored record, and when. If two replicas are
- * a quorum, a follower usually needs only its own confirmation and the leader's. So a follower
- * sends its confirmation to the other followers only at the next tick. Specified in {@code
- * spec/readiness}.
+ * Decides when, and to which members, a replica confirms that it has stored a record. If a quorum
+ * is two replicas, a follower usually needs only its own confirmation and the leader's to commit.
+ * So a follower confirms to the leader at once, but to the other followers only at the next tick.
+ * Specified in {@code spec/readiness}.
  */
 public record ConfirmationMachine(NodeName self)
     implements Machine<ConfirmationMachine.State, ConfirmationMachine.Event, StoreEffect> {
 
-  /** The last confirmation that the other followers have not received. */
+  /** The latest confirmation that is held back from the other followers until the next tick. */
   public record State(Optional<ReplicaMessage> withheld) {
 
     public static final State NONE = new State(Optional.empty());
@@ -26,7 +26,7 @@ public record ConfirmationMachine(NodeName self)
   /** The inputs. The {@code round} of an event is the replica's current round. */
   public sealed interface Event {}
 
-  /** The record that a message confirms is on the disk. */
+  /** A record is on this replica's disk. {@code message} is the confirmation to send for it. */
   public record Stored(ReplicaMessage message, Optional<ViewRound> round) implements Event {}
 
   /** The interval of the heartbeats has passed. */

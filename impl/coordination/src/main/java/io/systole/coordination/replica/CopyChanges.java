@@ -13,7 +13,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import org.pcollections.TreePMap;
 
-/** The steps that change a copy outside of a term. */
+/** The steps that change a replica's copy of the store by catch-up, consent or restore. */
 final class CopyChanges {
   private CopyChanges() {}
 
@@ -41,7 +41,7 @@ final class CopyChanges {
         : Step.refuse(state, StoreRefusal.NOT_WANTED);
   }
 
-  /** Installs a fetched image. The results of pending commands are unknown afterwards. */
+  /** Replaces the store with a peer's image. The results of pending commands are lost. */
   static Step<ReplicaState, StoreEffect> image(ReplicaState state, StoreCopy other) {
     if (!wants(state, other.position())) {
       return Step.refuse(state, StoreRefusal.NOT_WANTED);
@@ -77,7 +77,7 @@ final class CopyChanges {
                 Checkpoint.newBuilder().setJump(jump), ReplicaMessage.getDefaultInstance()));
   }
 
-  /** Applies a record, and adds the results of this node's commands to {@code carried}. */
+  /** Applies a record, and keeps the results of this node's commands until they are committed. */
   static ReplicaState applied(NodeName self, ReplicaState state, JournalRecord record) {
     ImmutableMap.Builder<Long, Applied> own = ImmutableMap.builder();
     StoreCopy copy =

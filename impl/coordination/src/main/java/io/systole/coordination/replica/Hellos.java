@@ -74,8 +74,8 @@ public record Hellos(TreePMap<NodeName, Hello> byNode) {
     if (areBlank() && nodes().containsAll(voters())) {
       return true;
     }
-    // The holder, which may have gone on without a majority, must be present. A node that went on
-    // alone is the holder even after a rename.
+    // A node that was allowed to serve without a majority (the holder) must be present. If the
+    // newest copy served alone, its node is that holder, even if it was renamed since.
     String holder = newest().getAlone() ? source().value() : newest().getHolder();
     return (holder.isEmpty() || intact().containsKey(new NodeName(holder)))
         && (lone().isPresent()
@@ -110,14 +110,17 @@ public record Hellos(TreePMap<NodeName, Hello> byNode) {
         .findFirst();
   }
 
-  /** Whether no replica runs release 9cb55544, which counts the nodes known at its start. */
+  /**
+   * Whether all replicas use the recorded voters. Release 9cb55544 does not: it counts the nodes
+   * that it knew at its start.
+   */
   boolean allKnowVoters() {
     return byNode.values().stream().allMatch(Hello::hasListing);
   }
 
   /**
-   * Whether enough of the voters are present: a majority, or exactly half if the other half cannot
-   * have gone on alone. Spec: {@code StoreNode!Suffice}.
+   * Whether enough of the voters are present: a majority, or exactly half if the absent half cannot
+   * have continued to serve by itself. Spec: {@code StoreNode!Suffice}.
    */
   private boolean suffice(Set<NodeName> voters) {
     Map<NodeName, Hello> counted = Maps.filterKeys(intact(), voters::contains);

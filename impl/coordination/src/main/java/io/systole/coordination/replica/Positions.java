@@ -30,7 +30,7 @@ public final class Positions {
     return ORDER.compare(one, other) == 0;
   }
 
-  /** Whether the replica remembers all that it has promised and stored. */
+  /** Whether the replica has promised a term, and its journal was not lost or restored since. */
   public static boolean isIntact(Position position) {
     return position.getPromised() > 0 && !position.getDoubtful();
   }
@@ -53,9 +53,9 @@ public final class Positions {
   }
 
   /**
-   * Whether this replica's copy may have acknowledged writes that the newer copy lacks. Within an
-   * era, that happens only if a disk was restored together with its journal mark, or if a node
-   * brings another cluster's store. Spec: {@code StoreNode!Displaces}.
+   * Whether taking the newer copy {@code other} may discard acknowledged writes that only {@code
+   * own} has. Within one era, that happens only if a disk was restored together with its journal
+   * mark, or if a node brings another cluster's store. Spec: {@code StoreNode!Displaces}.
    */
   static boolean displaces(Position own, Position other) {
     if (own.getEra() != other.getEra()) {

@@ -13,7 +13,10 @@ import org.pcollections.TreePMap;
 
 /** Finds the log index that a read has to wait for. Spec: {@code Store!Read}. */
 record ReadProbes(NodeName self) {
-  /** Probes a quorum, or all members for a retry or a renewal. A renewal needs the leader too. */
+  /**
+   * Sends a read probe to just enough replicas for a quorum, or to all if it is a retry or renews
+   * leases. A renewal also needs the leader's reply.
+   */
   Step<ReplicaState, StoreEffect> begin(ReplicaState state, ViewRound round, Probe probe) {
     Optional<ViewRound.Reading> repeated =
         round.reading().filter(open -> open.probe().getNumber() == probe.getNumber());

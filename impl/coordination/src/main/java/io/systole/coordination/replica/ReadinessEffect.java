@@ -14,6 +14,6 @@ public sealed interface ReadinessEffect {
   /** Send a heartbeat to all peers. The shell reports {@code HeartbeatSent}. */
   record SendHeartbeats() implements ReadinessEffect {}
 
-  /** Call a round if the heartbeats require it. The shell then reports {@code RoundCalled}. */
+  /** Begin a round if the heartbeats require one. If so, the shell sends {@code RoundCalled}. */
   record ConsiderRound(Duration now) implements ReadinessEffect {}
 }

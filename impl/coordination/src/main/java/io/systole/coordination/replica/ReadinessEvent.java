@@ -20,7 +20,7 @@ public sealed interface ReadinessEvent {
   /** A gap in the sender's sequence numbers shows that a message was lost or reordered. */
   record GapSeen(NodeName sender, Optional<ViewRound> round) implements ReadinessEvent {}
 
-  /** A heartbeat has arrived. {@code mark} identifies the latest round that its sender knows. */
+  /** A heartbeat has arrived. {@code mark} is the id of the latest round known to its sender. */
   record HeartbeatArrived(NodeName sender, long mark, Optional<ViewRound> round)
       implements ReadinessEvent {}
 
@@ -40,7 +40,7 @@ public sealed interface ReadinessEvent {
   /** All records up to this position are on the disk. */
   record Saved(Position position) implements ReadinessEvent {}
 
-  /** A saved record has been processed, and the replica does not serve. */
+  /** Follows {@code Saved} while the replica does not serve, so that it can become ready. */
   record Idled(Duration now) implements ReadinessEvent {}
 
   /** A reply to a request for records came. If {@code complete}, no further records are missing. */

@@ -19,7 +19,7 @@ import java.util.Optional;
 public record ReadinessMachine(Duration silence)
     implements Machine<ReadinessState, ReadinessEvent, ReadinessEffect> {
 
-  /** Replicas that disagree about the members call rounds no faster than this. */
+  /** The least time between two rounds that this replica calls, in case replicas disagree. */
   private static final Duration ROUND_INTERVAL = Duration.ofMillis(50);
 
   @Override
@@ -57,8 +57,9 @@ public record ReadinessMachine(Duration silence)
   }
 
   /**
-   * A leader that was paused may have been replaced. It leaves the round before it numbers more
-   * entries, which would make its copy diverge. Spec: {@code ReadinessNode!Woke}.
+   * Leaves the store's round after a long pause of this process. A paused leader may have been
+   * replaced, and appending more log entries would make its copy diverge. Spec: {@code
+   * ReadinessNode!Woke}.
    */
   private Step<ReadinessState, ReadinessEffect> woke(
       ReadinessState state, ReadinessEvent.Woke woke) {
@@ -78,9 +79,10 @@ public record ReadinessMachine(Duration silence)
   }
 
   /**
-   * Whether a member's heartbeat knows the round although its hello is missing. A member sends its
-   * hello as soon as it knows a round, so the hello was lost. The gap in the sequence numbers may
-   * have shown before this replica knew the round. Spec: {@code ReadinessNode!HeartbeatArrived}.
+   * Whether the sender's hello for the current round was lost: its heartbeat names the round, and a
+   * member sends its hello as soon as it knows a round. The check of sequence numbers misses that
+   * loss if it came before this replica knew the round. Spec: {@code
+   * ReadinessNode!HeartbeatArrived}.
    */
   private static boolean lacksHello(ReadinessEvent.HeartbeatArrived beat) {
     return beat.round()

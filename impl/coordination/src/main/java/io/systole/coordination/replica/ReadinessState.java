@@ -20,31 +20,31 @@ public record ReadinessState(
           Optional.empty(),
           Duration.ZERO);
 
-  /** A replica that had all records within this time counts as ready for a round. */
+  /** A replica that has caught up with its peers counts as ready for a round for this long. */
   private static final Duration NEAR = Duration.ofSeconds(1);
 
   /**
-   * The replica's part in the rounds.
+   * The replica's part in the store's rounds.
    *
    * @param member whether this process was a member of the latest round, so that its copy is nearly
    *     up to date
-   * @param broken whether a message of the current round may be lost
+   * @param broken whether a message of the current round may have been lost
    * @param reportedReady whether the last heartbeat reported the replica as ready
    */
   public record Standing(boolean member, boolean broken, boolean reportedReady) {}
 
   /**
-   * The replica's progress in catching up.
+   * The replica's progress in catching up with its peers.
    *
-   * @param unsaved the position of the last record, until that record is on the disk
-   * @param fetchedAll whether the last reply had all missing records, until they are on the disk
-   * @param nearAt the last time at which all fetched records were on the disk
+   * @param unsaved the position of the last record if that is still being written to the disk
+   * @param fetchedAll whether all missing records have arrived, but are not yet known to be on disk
+   * @param nearAt the last time at which all missing records had arrived and were on the disk
    */
   public record Progress(
       Optional<Position> unsaved, boolean fetchedAll, Optional<Duration> nearAt) {}
 
   /**
-   * Whether a round with this replica would not have to wait for it. Spec: {@code
+   * Whether this replica is so up to date that it would not delay a new round. Spec: {@code
    * ReadinessNode!IsReady}.
    *
    * @param behind whether a peer has a newer copy
@@ -60,7 +60,7 @@ public record ReadinessState(
     return !standing.broken && round.filter(present -> !present.isHopeless()).isPresent();
   }
 
-  /** Whether all records are on the disk. The next request for records waits for that. */
+  /** Whether all records are on the disk. Only then does the replica fetch more from a peer. */
   public boolean isSaved() {
     return progress.unsaved.isEmpty();
   }

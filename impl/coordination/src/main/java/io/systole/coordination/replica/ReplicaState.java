@@ -47,9 +47,9 @@ public record ReplicaState(
   }
 
   /**
-   * This replica's hello. It reports a peer as out only in a view without that peer. Such a view
-   * confirms that this replica is still in the group; otherwise the peer may have seen it leave,
-   * and gone on. Spec: {@code StoreNode!Hello}.
+   * This replica's hello for a round. It reports a peer as ended or fenced only once the view lacks
+   * that peer. Until such a view arrives, this replica may be the one that was excluded, and the
+   * peer may have gone on without it. Spec: {@code StoreNode!Hello}.
    */
   public Hello hello(Round of) {
     return Hello.newBuilder()

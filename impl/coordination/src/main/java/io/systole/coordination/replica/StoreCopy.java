@@ -30,17 +30,18 @@ public record StoreCopy(Position position, Store store) {
       results.accept(command, applied);
       next = applied.store();
     }
-    // An entry proves that all members have the term. Spec: StoreNode!Accept.
+    // A log entry proves that all members have stored the term, so the former voters no longer
+    // count. Spec: StoreNode!Accept.
     return new StoreCopy(
         position.toBuilder().setIndex(record.getEntry().getIndex()).clearFormer().build(), next);
   }
 
-  /** This copy, marked as possibly older than one the replica had. Spec: {@code Store!PutBack}. */
+  /** Marks this copy as possibly restored from a backup. Spec: {@code Store!PutBack}. */
   public StoreCopy inDoubt() {
     return new StoreCopy(position.toBuilder().setDoubtful(true).build(), store);
   }
 
-  /** The effect that saves only the position, and sends no message. */
+  /** The effect that writes only this copy's log position to the journal, and sends nothing. */
   public StoreEffect.Save savePosition() {
     return save(Checkpoint.newBuilder(), ReplicaMessage.getDefaultInstance());
   }

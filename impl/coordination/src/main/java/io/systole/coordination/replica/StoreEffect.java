@@ -15,12 +15,12 @@ public sealed interface StoreEffect {
   record Send(ImmutableSet<NodeName> to, ReplicaMessage message) implements StoreEffect {}
 
   /**
-   * Writes to the journal, in the order of these effects.
+   * Writes to the journal. The writes must happen in the order of the effects.
    *
    * @param record the record to append; empty if {@code copy} replaces the whole journal
-   * @param copy the state after this record
-   * @param afterwards a message for the members of its round, or an empty message. It must be sent
-   *     only when the record is on the disk, because the members rely on that
+   * @param copy the replica's state after this record
+   * @param afterwards a confirmation for the round's members, or an empty message. Send it only
+   *     when the record is on the disk, because the members rely on that
    */
   record Save(JournalRecord record, StoreCopy copy, ReplicaMessage afterwards)
       implements StoreEffect, Durable {
@@ -39,6 +39,6 @@ public sealed interface StoreEffect {
    */
   record Commit(long index, Store store, TreePMap<Long, Applied> results) implements StoreEffect {}
 
-  /** A probe's result: every write acknowledged before the probe began has at most this index. */
+  /** Answers a read probe: the log up to {@code index} has all writes acknowledged before it. */
   record Confirm(long probe, long index) implements StoreEffect {}
 }

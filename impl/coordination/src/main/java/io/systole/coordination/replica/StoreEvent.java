@@ -29,10 +29,10 @@ public sealed interface StoreEvent {
   /** Clients of this node have submitted these commands. */
   record Requested(ImmutableList<StoreCommand> commands) implements StoreEvent {}
 
-  /** Clients of this node want to read, or to renew leases. A repeated probe asks all members. */
+  /** Starts a read probe for this node's reads and lease renewals. A retry asks all members. */
   record Probed(Probe probe) implements StoreEvent {}
 
-  /** Another node was fenced after its replica last joined the group. */
+  /** Another node was fenced, and its replica has not joined the group again since. */
   record PeerFenced(NodeName node) implements StoreEvent {}
 
   /** The engine's list of nodes has changed. Later terms adapt the voters to the list. */
@@ -47,7 +47,7 @@ public sealed interface StoreEvent {
   /**
    * An administrator begins a new era, by accepting this copy or restoring a snapshot.
    *
-   * @param consent whether the store waits, and this copy is to serve although it may be old
+   * @param consent whether the store does not serve, and is to go on although it may lack writes
    * @param contents the restored store, which replaces the contents of the copy
    */
   record EraBegun(long era, Jump jump, boolean consent, Optional<Store> contents)

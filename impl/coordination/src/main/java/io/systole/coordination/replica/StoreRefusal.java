@@ -6,8 +6,8 @@ import io.systole.kernel.Refusal;
 public enum StoreRefusal implements Refusal {
   /** The event belongs to another view or round. */
   OTHER_VIEW,
-  /** The event is out of sequence: an earlier message was lost, so the round is about to end. */
+  /** The event came too early, because a message was lost. The store's round will end soon. */
   OUT_OF_TURN,
-  /** The fetched copy is not newer, or the current round begins with a different copy. */
+  /** The fetched copy is not newer, or is not the one that the round's members have chosen. */
   NOT_WANTED
 }

@@ -63,7 +63,7 @@ public record StoreReplica(NodeName self, long maxBytes)
     };
   }
 
-  /** A process that leaves the group while its node stays has ended, and so counts as out. */
+  /** Enters a view. A replica that left the group while its node stayed counts as ended. */
   private static Step<ReplicaState, StoreEffect> changeView(ReplicaState state, View view) {
     Set<NodeName> before =
         state
@@ -95,7 +95,7 @@ public record StoreReplica(NodeName self, long maxBytes)
     return switch (message.getKindCase()) {
       case HELLO -> advance(state.with(round.greeted(sender, message.getHello())));
       case PROMISED -> advance(state.with(round.promisedBy(sender)));
-      // A follower forwards commands only after it has seen the term open.
+      // A follower forwards commands only once all members, the leader too, have stored the term.
       case FORWARD ->
           state.isServing() && round.leader().equals(self)
               ? propose(state, round, message.getForward())
@@ -137,7 +137,10 @@ public record StoreReplica(NodeName self, long maxBytes)
     };
   }
 
-  /** A node that may go on alone promises last. Spec: {@code StoreNode!HasTurn}. */
+  /**
+   * Whether this replica may promise the term now. A replica that may serve alone waits until all
+   * others have promised. Spec: {@code StoreNode!HasTurn}.
+   */
   private boolean mayPromise(ReplicaState state, ViewRound round) {
     Hellos hellos = round.hellos();
     boolean last = hellos.source().equals(self) && hellos.newest().getAlone();

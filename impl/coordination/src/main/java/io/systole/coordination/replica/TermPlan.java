@@ -64,14 +64,16 @@ public record TermPlan(
   }
 
   /**
-   * The voters after one change, if a change is due. To keep the most voters reachable, it first
-   * removes absent voters, then adds new voters, and removes present voters last.
+   * The voters after adding or removing one node; empty if no change is due. To keep the most
+   * voters reachable, removing an absent voter comes first, then adding one, then removing a
+   * present one.
    */
   private static Optional<ImmutableSortedSet<NodeName>> changed(Hellos hellos) {
     ImmutableSortedSet<NodeName> voters = hellos.voters();
     Set<NodeName> here = hellos.nodes();
     boolean lone = hellos.lone().isPresent();
-    // If only half of the voters is present, it drops the rest, so as to survive its own restart.
+    // If only half of the voters are present, drop absent ones, so that a restart of the present
+    // half does not stop the store.
     boolean half = here.size() > 1 && !isMajorityOf(voters, hellos) && !lone;
     return Streams.concat(
             Sets.difference(voters, here).stream().filter(node -> half || !isWanted(node, hellos)),
@@ -84,8 +86,9 @@ public record TermPlan(
   }
 
   /**
-   * Whether all replicas have the node in their configuration. If the engine's quorum shrinks as
-   * nodes are lost, a replica that has ended is unwanted too, down to two voters.
+   * Whether a node should be a voter: all replicas must have it in their configuration. If the
+   * engine's quorum shrinks as nodes are lost, and more than two voters remain, its replica must
+   * also not have ended.
    */
   private static boolean isWanted(NodeName node, Hellos hellos) {
     boolean spare = hellos.voters().size() > 2;

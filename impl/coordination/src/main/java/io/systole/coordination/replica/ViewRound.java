@@ -37,7 +37,7 @@ public record ViewRound(
   /** The members of a round, and the random mark that identifies its messages. */
   public record Call(long mark, ImmutableSortedSet<NodeName> members) {}
 
-  /** The probe that is under way, and the last accepted entry of each member that has replied. */
+  /** The pending read probe, and the last log index of each member that has replied to it. */
   public record Reading(Probe probe, TreePMap<NodeName, Long> replies) {}
 
   static ViewRound of(Round round) {
@@ -72,7 +72,7 @@ public record ViewRound(
     return stored.size() == members().size();
   }
 
-  /** Whether all hellos have arrived, and show that these members may not begin a term. */
+  /** Whether all members have reported their log positions, and these do not allow a term. */
   boolean isHopeless() {
     return phase == Phase.GREETING && isGreeted() && !hellos.mayLead();
   }

@@ -55,7 +55,7 @@ public record Applied(Store store, TxnResponse answer, Optional<StoreError> erro
                   store
                       .lease(command.getRevoke(), command.getUser())
                       .orElseThrow(() -> new StoreException(StoreError.NO_LEASE))));
-      // If a renewal came first, the lease has another stamp, and the expiry has no effect.
+      // A renewal that was logged before this expiry has changed the lease, which then stays.
       case EXPIRE ->
           to(
               store

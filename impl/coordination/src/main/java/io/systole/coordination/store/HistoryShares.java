@@ -54,7 +54,10 @@ public record HistoryShares(
             byApplication.plus(old.application, next), bySize.minus(old).plus(next), bytes + more);
   }
 
-  /** Omits the new value, which is counted as a current key or with the event that replaces it. */
+  /**
+   * The memory of an event: its key and the old value. The new value is counted elsewhere, with the
+   * current keys or with the event that replaces it.
+   */
   private static long size(KeyEvent event) {
     return (long) OVERHEAD + event.getKv().getKey().size() + event.getPrevKv().getValue().size();
   }

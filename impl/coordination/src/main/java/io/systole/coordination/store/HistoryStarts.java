@@ -13,14 +13,14 @@ import org.pcollections.TreePMap;
  * @param later the start revisions of the applications whose history begins after {@code common}
  */
 public record HistoryStarts(long common, TreePMap<ByteString, Long> later) {
-  /** With more separate starts than this, their median becomes the common start. */
+  /** The limit of {@code later}. Beyond it, {@code common} rises to their median revision. */
   private static final int MAX_LATER = 256;
 
   static HistoryStarts at(long common) {
     return new HistoryStarts(common, TreePMap.empty(KeyRange.ORDER));
   }
 
-  /** The oldest revision from which all keys have their history. */
+  /** The latest start of any application's history. From there on, no history is missing. */
   long latest() {
     return later.values().stream().reduce(common, Math::max);
   }
@@ -33,7 +33,7 @@ public record HistoryStarts(long common, TreePMap<ByteString, Long> later) {
     int certain = range.isBelow(first) ? first.size() : 0;
     long start = common;
     for (Map.Entry<ByteString, Long> one : later.entrySet()) {
-      // A shorter prefix names another application, although the keys begin with it.
+      // Skip prefixes shorter than that of the range's application: they own none of its keys.
       if (one.getKey().size() >= certain && range.meets(one.getKey())) {
         start = Math.max(start, one.getValue());
       }

@@ -21,13 +21,13 @@ public record ImageParts(ImagePart part, Rest rest) {
   /** A part ends with the item that reaches this size. An item has at most 3 MiB. */
   public static final int PART_BYTES = 1 << 20;
 
-  /** The bytes added to the size of each item, which also bounds the work for one part. */
+  /** The least size that each key, lease or event counts as. It limits the items per part. */
   private static final int ITEM_BYTES = 32;
 
   /**
-   * The items that are not in any part yet.
+   * The leases, keys and events that no part of the image has yet.
    *
-   * @param sentEvents how many events of the first revision are in earlier parts
+   * @param sentEvents how many events of the first of {@code revisions} are in earlier parts
    */
   public record Rest(
       RevisionHistory history,
@@ -68,7 +68,6 @@ public record ImageParts(ImagePart part, Rest rest) {
         };
   }
 
-  /** The next part, or empty after the last part. */
   public Optional<ImageParts> next() {
     return part.getLast()
         ? Optional.empty()
@@ -76,7 +75,6 @@ public record ImageParts(ImagePart part, Rest rest) {
             new Filling(ImagePart.newBuilder().setNumber(part.getNumber() + 1)).from(rest));
   }
 
-  /** Fills one part with items. */
   private static final class Filling {
     private final ImagePart.Builder part;
     private long free = PART_BYTES;

@@ -57,7 +57,7 @@ public record Leases(
         : holding(pair.getLease(), keysOf(pair.getLease()).minus(pair.getKey()));
   }
 
-  /** Clears the stamps of all leases, because old log indexes mean nothing in a new log. */
+  /** Clears the log index that each lease records, since old indexes are void in a new log. */
   Leases unstamped() {
     Leases all = this;
     for (LeaseRecord lease : byId.values()) {

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 
 /**
- * The keys of a range at a past revision. A key then had the value that its next event replaced, or
- * else its current value. So the cost does not depend on the age of the revision.
+ * The keys of a range as they were at a past revision. A key's value at that revision is the old
+ * value in its first later event, or its current value if it has no later event. So the cost does
+ * not depend on the age of the revision.
  */
 final class PastKeys extends AbstractCollection<KeyValue> {
   private final Store store;
@@ -65,7 +66,10 @@ final class PastKeys extends AbstractCollection<KeyValue> {
     };
   }
 
-  /** Adjusts the current key count by the later events or the changed keys, whichever are fewer. */
+  /**
+   * Counts the past keys by correcting the current count. It walks either the later events or the
+   * changed keys, whichever are fewer.
+   */
   @Override
   public int size() {
     int count = range.part(store.keys()).size();

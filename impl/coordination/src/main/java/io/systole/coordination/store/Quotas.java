@@ -12,9 +12,9 @@ import org.pcollections.TreePMap;
  * The space that each application uses, and the quota rules.
  *
  * <p>An application with its own limit has exactly that space. All other applications share the
- * rest. When the shared space is used up, an application that holds little can still grow into a
- * reserve of a quarter of the store's limit. Half of the reserve is guaranteed to the configured
- * applications. The local socket has a last reserve, for locks.
+ * rest. When the shared space is used up, a small application can still grow into a reserve, which
+ * is a quarter of the store's limit. Half of this reserve is guaranteed to the configured
+ * applications. Clients of the local socket have a further reserve, for locks.
  *
  * @param used the bytes of keys, by application
  * @param leases the number of leases, by user
@@ -41,17 +41,20 @@ public record Quotas(
     return applications.limits().getMaxBytes();
   }
 
-  /** The history's limit: the space that keys leave free, plus half of the store's limit. */
+  /**
+   * The memory that the history may use: the free space of the store plus half of its size limit,
+   * but at least a quarter of that limit.
+   */
   public long maxHistoryBytes() {
     return Math.max(maxBytes() / 4, maxBytes() + maxBytes() / 2 - bytes);
   }
 
-  /** Whether the applications without their own limit have used up the shared space. */
+  /** Whether the space is used up that the applications without their own limit share. */
   public boolean isFull() {
     return applications.areConfigured() && excess() >= 0;
   }
 
-  /** The most that a store with this limit can hold. */
+  /** The most bytes that a store with the limit {@code maxBytes} holds, with its reserves. */
   public static long withReserves(long maxBytes) {
     return maxBytes + maxBytes / 4 + SOCKET_RESERVE_BYTES;
   }
@@ -60,7 +63,7 @@ public record Quotas(
     return (long) OVERHEAD + pair.getKey().size() + pair.getValue().size();
   }
 
-  /** Whether an application's size, after it has grown, is within its quota. */
+  /** Whether an application is within its quota. Call it on the quotas after a write. */
   boolean admits(ByteString application, boolean socket) {
     long size = usedBy(application);
     Optional<Application> configured = applications.named(application);
@@ -71,10 +74,11 @@ public record Quotas(
     return own > 0 ? size <= own : size <= promise() || excess() <= 0;
   }
 
-  /** Whether a user's number of leases, after a grant, is within the quota. */
+  /** Whether a user's leases are within the quota. Call it on the quotas after a grant. */
   boolean admitsLeases(String user, boolean socket) {
     long count = leases.getOrDefault(user, 0L);
-    // Without accounts, socket and port clients are one user, so the socket ignores the count.
+    // Without accounts, all clients are one user. Ignore that user's lease count on the local
+    // socket, so that clients of the etcd port cannot use up its leases.
     return count <= PROMISED_LEASES || admitsUnnamed(socket ? 0 : OVERHEAD * count, socket);
   }
 
@@ -114,12 +118,12 @@ public record Quotas(
         && excess <= maxBytes() / 8 + (socket ? SOCKET_RESERVE_BYTES : 0);
   }
 
-  /** The bytes that a configured application can always have. */
+  /** The bytes guaranteed to each configured application that has no limit of its own. */
   private long promise() {
     return maxBytes() / 8 / Math.max(2, applications.limits().getApplicationsCount());
   }
 
-  /** By how many bytes the shared space is exceeded; negative while space is free. */
+  /** The bytes by which used and reserved space exceed the store's limit; negative if below. */
   private long excess() {
     long taken = bytes;
     for (Application one : applications.limits().getApplicationsList()) {

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Decides which events leave the history. */
+/** Decides which events are removed from the store's history of changes. */
 public final class Retention {
   /** One command removes about this many compacted events, so that it delays no request long. */
   private static final int MAX_REMOVED_EVENTS = 4096;
@@ -34,8 +34,8 @@ public final class Retention {
   }
 
   /**
-   * Keeps the history within its limit. The application with the largest history loses its oldest
-   * revisions. The newest revision always stays, for the watches.
+   * Keeps the store's history within its memory limit, by removing the oldest revisions of the
+   * application with the largest history. The newest revision always stays, since watches need it.
    */
   static Store trim(Store store) {
     Applications applications = store.room().applications();
@@ -59,7 +59,7 @@ public final class Retention {
     return store.with(history);
   }
 
-  /** The events to remove: those of the chosen applications in one revision. */
+  /** Compacted events to remove: those of one revision whose application is {@code chosen}. */
   private record Ended(long revision, Predicate<ByteString> chosen) {
     RevisionHistory removeFrom(RevisionHistory history, Applications applications) {
       return history.minus(revision, chosen, applications);

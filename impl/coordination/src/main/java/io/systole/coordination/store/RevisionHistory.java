@@ -10,8 +10,8 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The store's history: the latest changes, for watches and for reads of the past. Events before
- * {@link Store#compacted} may be missing, or may still wait for their removal.
+ * The store's history: the latest changes, for watches and for reads at past revisions. Events
+ * before {@link Store#compacted} are removed gradually, so some may still be here.
  *
  * @param byKey the events of each key, the oldest first
  * @param encodedBytes the encoded size of all kept revisions
@@ -37,7 +37,7 @@ public record RevisionHistory(
     return starts.latest();
   }
 
-  /** The memory that the history needs beside the present keys. */
+  /** The bytes of memory that the history needs in addition to the current keys and values. */
   public long bytes() {
     return shares.bytes();
   }
@@ -63,7 +63,7 @@ public record RevisionHistory(
     return more.listing(next);
   }
 
-  /** Adds an event to the indexes only. {@link #listing} adds its revision afterwards. */
+  /** Indexes an event by key and application. {@link #listing} must add its revision later. */
   RevisionHistory indexing(KeyEvent event, Applications applications) {
     ByteString key = event.getKv().getKey();
     return new RevisionHistory(
@@ -83,7 +83,7 @@ public record RevisionHistory(
         encodedBytes + next.getSerializedSize());
   }
 
-  /** Removes the events of the chosen applications from one revision. */
+  /** Removes from revision {@code number} the events whose application is {@code chosen}. */
   RevisionHistory minus(long number, Predicate<ByteString> chosen, Applications applications) {
     Revision old = Objects.requireNonNull(kept.get(number));
     Revision.Builder rest = Revision.newBuilder().setNumber(number);
@@ -106,7 +106,10 @@ public record RevisionHistory(
     return rest.getEventsCount() == 0 ? without : without.listing(rest.build());
   }
 
-  /** Regroups the history by new applications. It begins where all old histories are complete. */
+  /**
+   * Reassigns the events after the applications have changed. Revisions that any application has
+   * already compacted are dropped.
+   */
   RevisionHistory regrouped(Applications applications) {
     RevisionHistory all = NONE.with(HistoryStarts.at(compacted()));
     for (Revision one : kept.tailMap(compacted()).values()) {

@@ -17,7 +17,7 @@ import org.pcollections.TreePSet;
  * data.
  *
  * @param revision the count of commands that have changed keys, starting at 1
- * @param epoch the revision after the last jump forward (a restore or an accepted copy), or 0
+ * @param epoch the revision to which the last restore or consent made the store jump, or 0
  */
 @RecordBuilder
 public record Store(
@@ -64,12 +64,12 @@ public record Store(
   }
 
   /**
-   * The store after a possibly old copy was accepted or restored: its revision jumps forward. It
-   * keeps keys and leases. Its history ends, so every client has to list the keys again.
+   * Returns the store with its revision moved far forward, after a consent or a restore. It keeps
+   * keys and leases. Its history is dropped, so every client has to list the keys again.
    *
-   * <p>Lost copies may have jumped too, by an unknown distance. So the new revision is also at
-   * least the microseconds since 1970, which grow faster than any store's revision and still fit in
-   * the numbers of JavaScript.
+   * <p>Unreachable copies may have jumped too, by an unknown distance. So the new revision is also
+   * at least the current time in microseconds since 1970. That number grows faster than any store's
+   * revision, and still fits in a JavaScript number.
    *
    * @param known the greatest revision that another copy is known to have had, or 0
    * @param epochMillis the time of day. All replicas must use the same value
@@ -85,7 +85,7 @@ public record Store(
         room);
   }
 
-  /** The present keys and leases alone, as a snapshot has them. */
+  /** This store with its current keys and leases but no history, as a snapshot saves it. */
   public Store withoutHistory() {
     return at(revision, RevisionHistory.NONE.with(HistoryStarts.at(revision)));
   }
@@ -104,7 +104,7 @@ public record Store(
     return leaseTable.keysOf(lease);
   }
 
-  /** The size of keys and leases, as it counts for the limit. */
+  /** The bytes that all keys and leases count for against the store's size limit. */
   public long bytes() {
     return room.bytes();
   }
@@ -125,7 +125,6 @@ public record Store(
     return at(revision, changes);
   }
 
-  /** Returns the store with a key added or overwritten. */
   Store with(KeyValue pair) {
     KeyValue old = keys.get(pair.getKey());
     return new Store(

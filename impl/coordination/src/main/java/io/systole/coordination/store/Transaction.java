@@ -18,7 +18,7 @@ import io.systole.coordination.wire.EtcdWire.TxnResponse;
 import io.systole.coordination.wire.StoreWire.Revision;
 import java.util.Collection;
 
-/** Runs a transaction, whose changes make one revision. Comparisons see the store before it. */
+/** Runs a transaction. Its changes make one revision, and its comparisons do not see them. */
 final class Transaction {
   /** The maximum total size that the reads of one transaction may return. */
   private static final long MAX_READ_BYTES = 64 << 20;
@@ -45,7 +45,7 @@ final class Transaction {
     return Retention.trim(store.at(changes.getNumber(), history));
   }
 
-  /** Whether each application that has grown is still within its quota. */
+  /** Whether each application that this transaction has enlarged is still within its quota. */
   boolean fits(boolean socket) {
     Quotas room = store.room();
     return !room.applications().areConfigured()

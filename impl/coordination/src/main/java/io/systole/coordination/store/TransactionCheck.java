@@ -20,7 +20,7 @@ public final class TransactionCheck {
   /** The limit for the comparisons and operations of all nested lists together. */
   private static final int MAX_NESTED_OPERATIONS = 1024;
 
-  /** The nesting limit, so that every replica can parse the transaction within a message. */
+  /** How deep transactions may nest, so that every replica can parse the message with them. */
   private static final int MAX_DEPTH = 16;
 
   private final ByteString prefix;

@@ -20,7 +20,7 @@ public interface CibQuestions {
   /** The name of the element that answers a question. */
   String ANSWER = "filtered-answer";
 
-  /** An attribute of a question whose answer the CIB manager shall keep current. */
+  /** The attribute that asks for the answer which the CIB manager keeps up to date. */
   String KEPT = "kept";
 
   static CibQuestions service() {

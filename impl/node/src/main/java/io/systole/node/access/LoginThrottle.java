@@ -13,9 +13,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 
 /**
- * Limits which connections may try to log in, and when. Clients without a password must not lock
- * out real users. So this machine, addresses with an earlier login, and all other addresses have
- * separate connection limits, and each wrong password makes its address wait longer.
+ * Limits login attempts, so that clients without a password cannot lock out real users. Three kinds
+ * of clients have separate connection limits: this machine, addresses with an earlier login, and
+ * all others. Each wrong password makes its address wait longer.
  */
 public final class LoginThrottle {
 
@@ -30,7 +30,7 @@ public final class LoginThrottle {
 
   public static final Duration FIRST_DELAY = Duration.ofMillis(250);
 
-  /** Shorter than the login timeout, so that a correct password is always checked in time. */
+  /** The longest wait after wrong passwords. It must stay below the login timeout. */
   static final Duration LONGEST_DELAY = Duration.ofSeconds(4);
 
   /** After this time without a wrong password, the failures of an address are forgotten. */
@@ -43,7 +43,6 @@ public final class LoginThrottle {
   private final Map<Origin, Integer> logins = new LinkedHashMap<>();
   private int sessions;
 
-  /** Where a connection comes from. */
   public enum Origin {
     /** This machine. */
     LOCAL,
@@ -125,7 +124,7 @@ public final class LoginThrottle {
       return origin;
     }
 
-    /** The lock by which an address's passwords are checked one at a time, in order of arrival. */
+    /** The lock that makes one address's passwords be checked one at a time, oldest first. */
     public Semaphore turn() {
       return address.turn;
     }
@@ -144,7 +143,6 @@ public final class LoginThrottle {
       }
     }
 
-    /** Records a wrong password. */
     public void failed() {
       synchronized (LoginThrottle.this) {
         address.failures++;
@@ -152,7 +150,7 @@ public final class LoginThrottle {
       }
     }
 
-    /** Records a correct password. Returns whether the session limit admits this session. */
+    /** Records a correct password. Returns false if too many sessions are open to admit it. */
     public boolean succeeded() {
       synchronized (LoginThrottle.this) {
         address.failures = 0;

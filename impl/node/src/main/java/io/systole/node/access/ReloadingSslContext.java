@@ -61,7 +61,7 @@ public final class ReloadingSslContext implements Supplier<SSLContext> {
     }
   }
 
-  /** A hash of the files' contents, since a renewal may keep a file's size and time. */
+  /** A hash of the TLS files. It detects a renewal that keeps their sizes and timestamps. */
   private static String contents(Certificates files) {
     try {
       StringBuilder all = new StringBuilder(PrivateFiles.exposure(files.key()).orElse(""));

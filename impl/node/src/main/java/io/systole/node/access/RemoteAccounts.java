@@ -77,7 +77,7 @@ public final class RemoteAccounts {
             .filter(line -> !line.startsWith("#") && line.contains(":"))
             .toList();
     Optional<String> found = lines.stream().filter(line -> line.startsWith(user + ":")).findFirst();
-    // For an unknown user, check against another account, so that the timing reveals nothing.
+    // Hash an unknown user's password too, so that the timing does not reveal who exists.
     String compared = found.orElse(lines.isEmpty() ? NOBODY : lines.getFirst());
     HashCode attempt = keyed.hashUnencodedChars(user + "\n" + compared + "\n" + password);
     boolean admitted =

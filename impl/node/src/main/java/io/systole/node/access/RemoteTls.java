@@ -124,13 +124,13 @@ public final class RemoteTls {
   }
 
   private static KeyStore empty() throws IOException, GeneralSecurityException {
-    // The store is never written. PKCS12 would spend 50 ms per connection on protecting the key.
+    // JKS suffices in memory. PKCS12 would spend 50 ms per connection on protecting the key.
     KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, IN_MEMORY);
     return store;
   }
 
-  /** The handshake with remote nodes. It reads the files anew, so that they can be replaced. */
+  /** Creates the handshake with remote nodes. Each call rereads the key or certificate files. */
   public static Handshake handshake(RemoteNodeTrust trust) throws Handshake.RejectedException {
     if (trust.certificates().isEmpty()) {
       Handshake shared = SharedKeyHandshake.read(trust.keyFile());

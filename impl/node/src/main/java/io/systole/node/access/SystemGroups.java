@@ -59,7 +59,7 @@ public final class SystemGroups {
     return new CibUser(name, all.build());
   }
 
-  /** A user with only the groups that the ACLs name, for messages to other nodes. */
+  /** {@code user} without the groups that no ACL names. This form is sent to other nodes. */
   public static CibUser withinLists(CibUser user, Cib cib) {
     ImmutableSet<String> named = named(cib);
     return CibUser.of(user.name(), user.groups().stream().filter(named::contains).toList());

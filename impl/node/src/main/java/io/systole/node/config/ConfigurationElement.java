@@ -22,10 +22,10 @@ import java.util.regex.Pattern;
  */
 record ConfigurationElement(Path file, Element element) {
 
-  /** A lazy holder: every start reads the file, but only a duration needs the pattern. */
+  /** Holds the pattern, so that it is compiled only if the configuration has a duration. */
   private static final class Durations {
 
-    /** Large units allow fewer digits, so that a duration always fits a long of nanoseconds. */
+    /** Matches a duration. Minutes and hours get fewer digits, so its nanoseconds fit a long. */
     static final Pattern PATTERN =
         Pattern.compile("0*([1-9][0-9]{0,8})(ms|s|)|0*([1-9][0-9]{0,5})(min|h)");
   }
@@ -37,7 +37,6 @@ record ConfigurationElement(Path file, Element element) {
     return element.has(attribute);
   }
 
-  /** The child elements with this name. */
   ImmutableList<ConfigurationElement> children(String name) {
     ImmutableList.Builder<ConfigurationElement> found = ImmutableList.builder();
     for (Element child : element.children(name)) {

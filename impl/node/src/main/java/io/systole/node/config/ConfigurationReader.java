@@ -54,7 +54,7 @@ final class ConfigurationReader {
     }
   }
 
-  /** The errors on other lines. Only the schema finds them all, so it is compiled just for this. */
+  /** Validates the file by the schema, to list the errors on other lines than {@code line}. */
   private static ImmutableList<String> others(Element root, int line) {
     if (!root.is("systole")) {
       return ImmutableList.of();
@@ -67,7 +67,7 @@ final class ConfigurationReader {
   }
 
   private static String words(Finding fault) {
-    // A regular expression does not help an administrator. The reference page describes the type.
+    // Omit a remedy that quotes a regular expression. The reference page explains the type.
     boolean plain = !fault.remedy().isEmpty() && !fault.remedy().contains("regular expression");
     return "line "
         + fault.line()

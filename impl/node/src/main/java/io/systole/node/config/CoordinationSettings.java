@@ -88,7 +88,7 @@ public record CoordinationSettings(
     return port;
   }
 
-  /** Whether an attribute with two allowed values is {@code other} and not its default. */
+  /** Whether an attribute is {@code other} rather than {@code usual}. Other values throw. */
   private static boolean chooses(
       ConfigurationElement element, String name, String usual, String other)
       throws ConfigurationException {

@@ -47,7 +47,7 @@ public final class DefaultConfiguration {
     }
   }
 
-  /** Returns the default configuration for a missing file, or empty if there is none. */
+  /** Derives a missing {@code systole.xml} from corosync.conf; empty if that is not possible. */
   static Optional<Element> inPlaceOf(Path file) throws ConfigurationException {
     if (!file.equals(FILE) || !Files.exists(CorosyncConf.DEFAULT)) {
       return Optional.empty();

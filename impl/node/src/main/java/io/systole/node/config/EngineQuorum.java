@@ -27,12 +27,15 @@ import java.util.stream.Stream;
 public record EngineQuorum(
     QuorumConfiguration voting, EngineTimes times, ImmutableList<Long> tieBreakers) {
 
-  /** The embedded engine verifies a suspicion before it changes the view. */
+  /** The time for JGroups to drop a lost node: the silence, plus a second to verify it. */
   private static final Duration DETECTION = JGroupsOptions.DEFAULT_SILENCE.plusSeconds(1);
 
   private static final int DEFAULT_SYNC_MILLIS = 30_000;
 
-  /** For JGroups, whose sequencer node delivers its own messages until it notices it is alone. */
+  /**
+   * The votes and times of JGroups. Its sequencer, if cut off, goes on delivering its own messages
+   * until it notices that it is alone.
+   */
   public static EngineQuorum embedded(int nodes, int expectedVotes, boolean twoNode) {
     return new EngineQuorum(
         new QuorumConfiguration(
@@ -44,7 +47,10 @@ public record EngineQuorum(
         ImmutableList.of());
   }
 
-  /** Corosync delivers nothing without the token, so only a quorum device causes a lag. */
+  /**
+   * The votes and times of Corosync. A node that is cut off delivers no messages, since it lacks
+   * the token. So only a quorum device adds a lag.
+   */
   public static EngineQuorum of(CorosyncConf conf) throws CorosyncConf.MalformedException {
     ImmutableSortedMap<String, String> values = conf.values();
     ImmutableList<Integer> votes =

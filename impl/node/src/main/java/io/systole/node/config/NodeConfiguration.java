@@ -43,7 +43,6 @@ public record NodeConfiguration(
     Optional<CoordinationSettings> coordination)
     implements NodeConfigurationBuilder.With {
 
-  /** Which engine the node uses. */
   public enum EngineType {
     JGROUPS,
     COROSYNC,
@@ -72,7 +71,7 @@ public record NodeConfiguration(
       EngineQuorum quorum,
       Optional<Path> file) {
 
-    /** An engine that gives quorum to a majority only, or to one of two nodes. */
+    /** An engine whose quorum is a majority, or with {@code twoNode} either of two nodes. */
     public Engine(
         EngineType type,
         int expectedVotes,
@@ -130,15 +129,14 @@ public record NodeConfiguration(
   }
 
   /**
-   * How the supervisor watches the roles.
+   * How the supervisor watches the node's daemons (roles).
    *
    * @param pingInterval the time from one ping to the next
    * @param pingTimeout the time after which a role that did not answer counts as stuck
    * @param startTimeout the time within which a newly started role must answer
    * @param stopTimeout the time after which a role that was asked to stop is killed
    * @param restartsPerMinute the most restarts of all roles together; with more, the node gives up
-   * @param shutdownEscalation the time after which a leaving node stops without the cluster's
-   *     consent
+   * @param shutdownEscalation the time after which a leaving node stops waiting for the cluster
    * @param watchdog the device that resets the node if the supervisor does not feed it
    * @param restartTrigger the file that restarts the machine at once when a {@code b} is written to
    *     it, as {@code /proc/sysrq-trigger} does
@@ -164,7 +162,7 @@ public record NodeConfiguration(
             Optional.empty(),
             Optional.empty());
 
-    /** Zero without a watchdog. */
+    /** The watchdog's timeout, or zero if the node has no watchdog. */
     public Duration watchdogTimeout() {
       return watchdog.map(Watchdog::timeout).orElse(Duration.ZERO);
     }
@@ -254,12 +252,10 @@ public record NodeConfiguration(
     return next;
   }
 
-  /** Reads and checks a file. */
   public static NodeConfiguration read(Path file) throws ConfigurationException {
     return new ConfigurationReader(file).read();
   }
 
-  /** The path of a role's socket. */
   public Path socket(String role) {
     return run.resolve(role + ".sock");
   }
@@ -269,7 +265,7 @@ public record NodeConfiguration(
     return engine.members().stream().filter(member -> member.node().equals(node)).findFirst();
   }
 
-  /** Whether this is the machine's only node. That is assumed if it uses the default run folder. */
+  /** Whether no other node runs on this machine, as the default run folder suggests. */
   public boolean isOnlyNode() {
     return run.equals(DefaultConfiguration.RUN);
   }

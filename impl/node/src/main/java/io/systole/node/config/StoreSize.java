@@ -15,7 +15,7 @@ import java.util.TreeMap;
  */
 public record StoreSize(
     long maxBytes, Duration history, ImmutableSortedMap<String, Long> applications) {
-  /** The launcher {@code systoled} sizes the heap for this default too. */
+  /** The store's default size limit. The launcher {@code systoled} sizes the heap for it. */
   private static final int DEFAULT_MEBIBYTES = 256;
 
   private static final int MAX_MEBIBYTES = 2048;

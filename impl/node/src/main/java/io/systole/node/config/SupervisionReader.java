@@ -60,7 +60,10 @@ final class SupervisionReader {
     return given.has(attribute) ? Optional.of(given.neededPath(attribute)) : Optional.empty();
   }
 
-  /** A role that hangs has to be restarted before the watchdog resets the whole node. */
+  /**
+   * Reads the ping timeout. It may be at most half of the watchdog's timeout, so that a hanging
+   * role is restarted before the watchdog resets the whole node.
+   */
   private static Duration pingTimeout(ConfigurationElement given, Optional<Watchdog> watchdog)
       throws ConfigurationException {
     Duration usual = Supervision.DEFAULT.pingTimeout();

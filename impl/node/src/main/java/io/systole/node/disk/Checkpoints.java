@@ -22,14 +22,14 @@ import java.util.stream.Stream;
 /**
  * Writes copies of the configuration where Pacemaker's front ends look for them: the current copy
  * as {@code cib.xml}, and earlier copies as {@code cib-N.raw}. Front ends also replace and delete
- * {@code cib.xml}. To detect that, a record file lists the digests that {@code cib.xml} may have.
- * The list is correct at each moment of a write.
+ * {@code cib.xml}. To detect that, a separate file records the expected digest of {@code cib.xml}.
+ * During a write, it lists both the old and the new digest.
  */
 public final class Checkpoints {
   /** Where Pacemaker keeps its CIB. */
   public static final Path FOLDER = Path.of("/var/lib/pacemaker/cib");
 
-  /** How many earlier copies are kept. */
+  /** How many earlier versions of {@code cib.xml} are kept. */
   public static final int KEPT = 100;
 
   /** The placeholder for the digest of a missing file. */
@@ -84,19 +84,19 @@ public final class Checkpoints {
     return present.equals(NONE) ? Finding.DELETED : Finding.REPLACED;
   }
 
-  /** Records the file's current digest, or its absence, as the expected state. */
+  /** Records the current {@code cib.xml}, or its absence, as expected and no longer a change. */
   public void accept() throws IOException {
     record(ImmutableList.of(digest()));
   }
 
-  /** Makes {@code cib.xml} a copy of this CIB, and returns the state of the previous file. */
+  /** Writes this CIB to {@code cib.xml}. Returns whether others had changed the old file. */
   public Finding write(Cib cib) throws IOException {
     if (written.equals(Optional.of(new Written(cib.version(), modified())))) {
       return Finding.UNCHANGED;
     }
     Finding found = look();
     if (found == Finding.NO_FOLDER || found == Finding.SIGNED) {
-      // Drop the record, so that the file does not count as deleted if the folder is created again.
+      // Forget the digest, so that cib.xml does not count as deleted if the folder returns.
       Files.deleteIfExists(record);
       return found;
     }

@@ -29,12 +29,15 @@ public final class CibTemplate {
   /** The name of the marker file. */
   public static final String FILE = "new-cluster";
 
-  /** The resource defaults. Without a stickiness, services move whenever a node joins. */
+  /** A new cluster's resource defaults. Without stickiness, services move when a node joins. */
   private static final ImmutableMap<ResourceOption, String> DEFAULTS =
       ImmutableMap.of(
           ResourceOption.RESOURCE_STICKINESS, "100", ResourceOption.MONITOR_ON_EVIDENCE, "true");
 
-  /** The setup writes knet and no quorum device, so recovery on evidence can take effect. */
+  /**
+   * A new cluster's options. Recovery on evidence is on, since it needs what the setup configures:
+   * the transport knet, and no quorum device.
+   */
   private static final ImmutableMap<ClusterOption, String> OPTIONS =
       ImmutableMap.of(ClusterOption.RECOVERY_ON_EVIDENCE, "true");
 

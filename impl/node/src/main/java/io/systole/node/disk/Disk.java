@@ -27,7 +27,7 @@ public interface Disk {
   OpenFile open(Path file) throws IOException;
 
   /**
-   * Does work on a disk that may hang, for a caller that must go on.
+   * Runs file operations with a time limit, so that a hanging disk cannot block the caller.
    *
    * @throws IOException also if the work does not end in time. The work may still finish later
    */
@@ -35,7 +35,6 @@ public interface Disk {
     return work.run();
   }
 
-  /** Reads or writes files. */
   @FunctionalInterface
   interface Work<T> {
     T run() throws IOException;

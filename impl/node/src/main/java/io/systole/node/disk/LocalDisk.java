@@ -26,12 +26,15 @@ public final class LocalDisk implements Disk {
   /** The limit of {@link #inTime}. */
   public static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  /** Two threads, so that new work can start before the first thread is back in the pool. */
+  /** Two threads: the next task may arrive before the last one's thread is back in the pool. */
   private static final Executor THREADS = Threads.pool("disk", 2);
 
   private final Duration patience;
 
-  /** Opens when the last overdue work ends. Keeping its task instead would retain its result. */
+  /**
+   * Counts down when work that has timed out finally ends. A latch is used because keeping the task
+   * would also keep its result in memory.
+   */
   private volatile CountDownLatch overdue = new CountDownLatch(0);
 
   public LocalDisk() {

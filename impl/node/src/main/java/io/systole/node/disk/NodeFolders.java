@@ -14,9 +14,7 @@ import java.util.function.Predicate;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 
-/**
- * Corrects the permissions of a node's stored files. An earlier version let everybody read most.
- */
+/** Corrects the permissions of a node's files, which an earlier version left world-readable. */
 public final class NodeFolders {
 
   public static final String TRACE_SUFFIX = ".ndjson";
@@ -36,7 +34,7 @@ public final class NodeFolders {
 
   private NodeFolders() {}
 
-  /** Corrects the existing files. A failure only logs a warning, and the node still starts. */
+  /** Corrects the permissions of the node's files. A failure is only logged as a warning. */
   public static void correct(NodeConfiguration configuration, Logger log) {
     try {
       for (String failure : new LocalDisk().inTime(() -> corrected(configuration))) {
@@ -77,10 +75,10 @@ public final class NodeFolders {
   }
 
   /**
-   * Corrects a folder's permissions. If it has files of other programs, only Systole's files are
-   * changed: a mistake in the configuration must not make the other files inaccessible.
+   * Corrects the permissions in a folder. If it also has other programs' files, as after a mistake
+   * in the configuration, only Systole's files are changed, so that the others stay accessible.
    *
-   * @param neutral the test for further entries that do not count as files of other programs
+   * @param neutral matches entries that are not Systole's, but do not indicate another program
    */
   private static ImmutableList<String> correct(
       Path folder, Predicate<Path> ours, Predicate<Path> neutral) throws IOException {

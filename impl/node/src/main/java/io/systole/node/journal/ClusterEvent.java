@@ -62,8 +62,8 @@ public sealed interface ClusterEvent {
    * A node takes part again, after a boot or an orderly stop.
    *
    * @param lastRun the node's previous run, if that run did not end with an orderly stop
-   * @param survivors with a last run: the nodes that still had results from before this start
-   * @param needed with a last run: all primitives that the cluster's services need
+   * @param survivors with {@code lastRun}: the nodes that still had results from before this start
+   * @param needed with {@code lastRun}: all primitives that the cluster's services need
    */
   record NodeStarted(
       String node,
@@ -74,7 +74,8 @@ public sealed interface ClusterEvent {
       implements ClusterEvent {}
 
   /**
-   * The last running nodes were lost. This event is not recorded, but derived from their starts.
+   * All nodes that still ran were lost. No node records this event: it is derived from the nodes'
+   * next starts.
    *
    * @param lastSign the last time at which a node is known to have run
    */
@@ -189,7 +190,7 @@ public sealed interface ClusterEvent {
   record EventsDropped(long count) implements ClusterEvent {}
 
   /**
-   * A primitive that its service needs, and that does not work any more.
+   * A primitive that has stopped working, although its service needs it.
    *
    * @param promoted whether the service needs a promoted instance
    */
@@ -206,11 +207,11 @@ public sealed interface ClusterEvent {
       boolean failed, int code, int status, long tookMillis, String reason, String output) {}
 
   /**
-   * The call that a result belongs to.
+   * The call of an agent that produced a result.
    *
    * @param id the call's id, equal on all nodes; empty if an older version has recorded the result
    * @param round the phase of a notification, such as {@code pre-promote}
-   * @param copied whether the recording node only saw the result in the CIB, and so with a delay
+   * @param copied whether the recording node learned the result from the CIB, and thus late
    */
   record Call(String id, String round, boolean copied) {
 
@@ -221,7 +222,7 @@ public sealed interface ClusterEvent {
    * The facts that the scheduler had for a decision.
    *
    * @param planned when the plan was made
-   * @param family one of the resources that constraints tie to the subject; empty for a node
+   * @param family the resource that names the decided resource's family; empty for a node
    * @param owed whether the ledger had duties of an earlier plan for that family
    * @param steps the operations that carry the decision out, unless they have begun
    * @param news the changes since the previous plan; none if earlier duties bind the family
@@ -229,12 +230,10 @@ public sealed interface ClusterEvent {
   record Basis(
       Instant planned, String family, boolean owed, ImmutableList<Step> steps, News news) {}
 
-  /** A planned operation. */
   record Step(String operation, String node) {}
 
   /**
-   * The differences between the inputs of a plan and of the previous plan. Each list has node
-   * names.
+   * The changes in the cluster since the previous plan. Each list has the names of nodes.
    *
    * @param earlierVersion the previous configuration's version; empty for a scheduler's first plan
    * @param cleared the nodes on which a fail count was cleared
@@ -271,11 +270,10 @@ public sealed interface ClusterEvent {
   enum RevertOutcome {
     /** All services worked, so the change stays. */
     KEPT,
-    /** The change was undone. */
     REVERTED,
-    /** The change stays, because somebody has changed the configuration since. */
+    /** The change is not reverted, because the configuration was changed again after it. */
     SUPERSEDED,
-    /** The change stays, because no node has the earlier configuration. */
+    /** The change is not reverted, because no node has the configuration from before it. */
     NO_HISTORY
   }
 }

@@ -27,7 +27,7 @@ public final class FileJournal implements EventJournal {
   /** The most events that wait to be turned into lines. */
   private static final int MAX_WAITING = 10_000;
 
-  /** The most text that waits for the disk. */
+  /** The most characters of journal lines that may wait to be written to the disk. */
   static final int MAX_WAITING_CHARS = 2 << 20;
 
   /** How long {@link #close} waits for the last lines. */
@@ -48,7 +48,7 @@ public final class FileJournal implements EventJournal {
 
   private volatile boolean closed;
 
-  // Used only by the writer's thread.
+  // Only the thread that writes to the disk uses these two fields.
   private boolean mayBeTorn = true;
   private boolean failing;
 
@@ -155,7 +155,7 @@ public final class FileJournal implements EventJournal {
     long missing = dropped.getAndSet(0);
     String gap = missing == 0 ? "" : line(clock.instant(), new ClusterEvent.EventsDropped(missing));
     try {
-      // The line break ends a line that a crash or a full disk has torn.
+      // Begin with a line break if a crash or a full disk may have left half a line.
       disk.append((mayBeTorn ? "\n" : "") + gap + lines);
       mayBeTorn = false;
       failing = false;

@@ -66,7 +66,7 @@ record FileRunMark(Path folder, Executor disk, InstantSource clock, Logger log) 
       try {
         work.on(file);
       } catch (IOException e) {
-        // No warning here: the journal already warns of a failing disk, and does so only once.
+        // Log no warning: the event journal is on the same disk, and warns of its failure once.
         log.log(Level.FINE, "can't use " + file, e);
       }
     });

@@ -30,7 +30,7 @@ import java.util.Optional;
  */
 public final class JournalCodec {
 
-  /** A result copied from the CIB has its own tag, or older versions would count it twice. */
+  /** The tag of a result seen in the CIB. Older versions skip it, and so don't count it twice. */
   private static final String COPY = "operation-seen";
 
   private static final String TOLERATED = "failure-tolerated";

@@ -42,7 +42,7 @@ public record JournalEntry(String id, Instant time, String node, String role, Cl
   }
 
   /**
-   * The writer of one series of files.
+   * A daemon that records events in its own journal files.
    *
    * @param name the base name of the files, unique on its node
    */

@@ -35,7 +35,7 @@ public final class JournalFiles {
   /** A file that reaches this size is rotated: it replaces the {@code .old} file. */
   static final long MAX_FILE_BYTES = 4 << 20;
 
-  /** Another format gets another suffix, so that no version misreads the files of another. */
+  /** The file suffix. A new format needs a new one, so that no version misreads the files. */
   private static final String SUFFIX = ".v1";
 
   private static final String OLD = ".old";
@@ -64,7 +64,7 @@ public final class JournalFiles {
           newest.offer(line);
         }
       } catch (NoSuchFileException rotated) {
-        // The file was just rotated. The next read finds its lines in the older file.
+        // The file was just renamed to .old. The next read finds its lines there.
       }
     }
     return newest.journal();
@@ -99,7 +99,7 @@ public final class JournalFiles {
     return List.copyOf(files);
   }
 
-  /** Keeps the newest lines that fit, and parses only those. */
+  /** Collects the newest journal lines up to {@code maxChars}, and parses only those. */
   private static final class Newest {
 
     private final long from;

@@ -11,16 +11,16 @@ import java.util.function.Consumer;
 public interface RunMark {
 
   /**
-   * The marker left behind by a run that ended without an orderly stop.
+   * The marker that an earlier run of the node left behind, as it did not stop in order.
    *
    * @param lastSign the last time at which the marker was renewed
    */
   record Left(String boot, Instant lastSign) {}
 
   /**
-   * Sets the marker.
+   * Writes the marker for this run of the node.
    *
-   * @param found the receiver of the earlier marker, called on another thread
+   * @param found receives the marker that an earlier run left behind, if any, on another thread
    */
   void set(String boot, Consumer<Optional<Left>> found);
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Removes the secrets that an agent was given from the text that it has printed. */
 public final class AgentSecrets {
 
-  /** A shorter secret is hidden only as a whole word, or else no text would stay readable. */
+  /** Secrets below this length are hidden only as whole words, to keep the text readable. */
   private static final int SHORTEST_PART = 4;
 
   /** The characters at which a shell splits a value, or which its trace escapes. */
@@ -67,8 +67,8 @@ public final class AgentSecrets {
   }
 
   /**
-   * Hides secrets in command lines. It also matches values that a shell has split or quoted, and
-   * secrets that are no parameter.
+   * Hides secrets in command lines, even if a shell has split or quoted them. It also hides text
+   * that looks like a secret, although the agent was not given it.
    */
   public String hiddenInCommands(String text) {
     ImmutableList<String> forms =
@@ -139,7 +139,7 @@ public final class AgentSecrets {
     if (values.isEmpty()) {
       return output;
     }
-    // Output that was cut may begin with the end of a secret.
+    // If the output's start was cut off, it may begin with part of a secret. Drop that much.
     String hidden = hiddenIn(output.text());
     int from = output.dropped() > 0 ? Math.min(hidden.length(), values.getFirst().length()) : 0;
     return new Output(hidden.substring(from), output.dropped() + from);

@@ -24,7 +24,7 @@ public final class SecretRedactor {
 
   private SecretRedactor() {}
 
-  /** Hides the secrets that a value holds directly. The caller passes nested values separately. */
+  /** Hides the secrets in one value. The caller must pass its fields or items separately. */
   public static Object in(Object value) {
     return switch (value) {
       case Element element -> element(element, false);
@@ -67,9 +67,7 @@ public final class SecretRedactor {
         .orElse(element.is(PAIR) && element.has(VALUE));
   }
 
-  /**
-   * @param secret whether an enclosing element makes all values in this element secret
-   */
+  /** Hides an element's secrets. With {@code secret}, every value in it counts as one. */
   private static Element element(Element element, boolean secret) {
     boolean here = secret || isSecretPair(element) || isSecretChange(element);
     Element shown =
@@ -87,9 +85,7 @@ public final class SecretRedactor {
             element.child("change-result").flatMap(all -> all.children().stream().findFirst()));
   }
 
-  /**
-   * Whether a change affects a secret. Only its path or its resulting element names the parameter.
-   */
+  /** Whether a CIB change affects a secret, judged by its path or by the resulting element. */
   private static boolean isSecretChange(String path, Optional<Element> result) {
     return SecretNames.isSecret(path)
         || result

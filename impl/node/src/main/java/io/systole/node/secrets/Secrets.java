@@ -62,7 +62,6 @@ public final class Secrets implements SecretSource {
     this.reader = reader;
   }
 
-  /** The folder of secrets within a node's state folder. */
   public static Path folderIn(Path state) {
     return state.resolve("secrets");
   }
@@ -72,12 +71,11 @@ public final class Secrets implements SecretSource {
     return new Secrets(folder, Secrets::content);
   }
 
-  /** The secrets of a node. */
   public static Secrets of(NodeConfiguration configuration) {
     return new Secrets(configuration, Secrets::content);
   }
 
-  /** A node's secrets, cached so that a daemon can monitor, stop and fence if the disk fails. */
+  /** A node's secrets with a cache, so that monitors, stops and fencing work if the disk fails. */
   public static Secrets remembered(NodeConfiguration configuration) {
     return new Secrets(configuration, new FallbackFileCache(Secrets::content));
   }
@@ -105,7 +103,10 @@ public final class Secrets implements SecretSource {
 
   private record Stored(String value, boolean intact) {}
 
-  /** The order of reads finds the matching digest even during a concurrent {@link #set}. */
+  /**
+   * Reads a value and checks its digest. It reads digests before and after the value, so that one
+   * of them matches even during a concurrent {@link #set}.
+   */
   private Optional<Stored> read(String resource, String parameter) throws SecretException {
     try {
       Optional<String> before = reader.content(sign(resource, parameter));

@@ -10,7 +10,7 @@ public enum Series {
   ERROR("pe-error", ClusterOption.PE_ERROR_SERIES_MAX),
   /** The input of a plan that reacts to a lost node or a failed resource. */
   WARNING("pe-warn", ClusterOption.PE_WARN_SERIES_MAX),
-  /** The input of any other plan with actions. */
+  /** The input of a plan that has actions, and is neither an error nor a warning. */
   INPUT("pe-input", ClusterOption.PE_INPUT_SERIES_MAX),
   /** The CIB of any node after a change. */
   STATE("state", ClusterOption.PE_INPUT_SERIES_MAX);

@@ -53,7 +53,7 @@ public record Snapshot(Summary summary, Element cib) {
    */
   public record Decision(String text, ImmutableList<String> subjects, String goal) {
 
-    /** The goal of each fencing. */
+    /** The {@code goal} of a decision to fence a node. */
     public static final String FENCED = "fenced";
 
     public boolean isFencing() {

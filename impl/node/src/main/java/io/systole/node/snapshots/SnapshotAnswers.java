@@ -75,7 +75,10 @@ public final class SnapshotAnswers {
     return Element.of(PIECE, "data", Base64.getEncoder().encodeToString(piece));
   }
 
-  /** A page never ends within a millisecond, since the next page is requested by its time. */
+  /**
+   * Lists one page of snapshots. Files of the same millisecond stay on one page, since the next
+   * page is requested by its start time.
+   */
   private SnapshotPage page(SnapshotQuery query) throws IOException {
     List<SnapshotName> names =
         files.list().stream()

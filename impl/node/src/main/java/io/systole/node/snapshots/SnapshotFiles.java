@@ -27,7 +27,7 @@ public final class SnapshotFiles {
   /** The most disk space that all snapshots take together. */
   static final long MAX_BYTES = 128L << 20;
 
-  /** The free space that snapshots leave on the disk, since the CIB needs the same disk. */
+  /** No snapshot may use this last free space of the disk, because the CIB needs it. */
   static final long RESERVE_BYTES = 64L << 20;
 
   /** File sizes are rounded up to whole blocks, which also limits the number of files. */
@@ -120,7 +120,7 @@ public final class SnapshotFiles {
     return surplus;
   }
 
-  /** Syncs the file: the node may be about to lose power, and then its last plans matter most. */
+  /** Writes a file and syncs it, since the last plans before a power loss matter most. */
   private static void write(FileLayer files, String file, byte[] packed) throws IOException {
     try {
       files.write(file, packed);

@@ -21,7 +21,6 @@ public record SnapshotQuery(
     Order order,
     int limit) {
 
-  /** The tag of the query's XML element. */
   public static final String TAG = "snapshots";
 
   /** The order of a list by time. */
@@ -38,7 +37,7 @@ public record SnapshotQuery(
         : ImmutableRangeSet.of(Range.closed(from, toMillis));
   }
 
-  /** The query for the next page: from {@code restMillis} on, for {@code further} entries. */
+  /** The query for the next page, which starts at {@code restMillis} and has a new limit. */
   public SnapshotQuery continuedAt(long restMillis, int further) {
     Range<Long> rest =
         order == Order.OLDEST_FIRST ? Range.atLeast(restMillis) : Range.atMost(restMillis);

@@ -49,7 +49,7 @@ public record ValidationResult(Optional<Integer> exitCode, String reason) {
     return exitCode.equals(Optional.of(OcfResult.OK));
   }
 
-  /** An agent that lacks the action neither accepts nor rejects. */
+  /** Whether the agent has rejected the values. False if it has no {@code validate-all}. */
   public boolean rejects() {
     return exitCode.filter(rc -> rc != OcfResult.OK && rc != OcfResult.UNIMPLEMENTED).isPresent();
   }
