@@ -9,7 +9,6 @@ public class AdminException extends Exception {
 
   /** Each kind has an exit status of the same name. */
   public enum Kind {
-    /** A failure that no other kind covers. */
     ERROR,
     /** A value is wrong. */
     INVALID_PARAMETER,
@@ -25,7 +24,6 @@ public class AdminException extends Exception {
     NO_INPUT,
     /** The cluster or a daemon does not run. */
     UNAVAILABLE,
-    /** Systole has a defect. */
     SOFTWARE,
     /** A file cannot be written. */
     CANNOT_CREATE,
@@ -35,9 +33,7 @@ public class AdminException extends Exception {
     DISCONNECTED,
     /** The configuration has changed meanwhile. */
     OLD,
-    /** The named thing does not exist. */
     NO_SUCH,
-    /** The cluster has no quorum. */
     NO_QUORUM,
     /** The action could do harm, and was not forced. */
     UNSAFE,
@@ -45,7 +41,6 @@ public class AdminException extends Exception {
     EXISTS,
     /** The name matches several things. */
     MULTIPLE,
-    /** The question or action took too long. */
     TIMEOUT
   }
 

@@ -31,10 +31,10 @@ final class ChangeSender implements AutoCloseable {
   private static final String UNKNOWN_OUTCOME = "unknown-outcome";
   private static final int MAX_TRIES = 5;
 
-  /** How long a change waits for a fencing to begin, or for a further attempt. */
+  /** How long a change that awaits a fencing waits at first. A pending fencing extends it. */
   private static final Duration FENCING = Duration.ofSeconds(45);
 
-  /** The interval at which a longer fencing is checked. A term follows within this time. */
+  /** The step by which the wait is extended. A term begins within this time after a fencing. */
   private static final Duration FURTHER = Duration.ofSeconds(5);
 
   private final ClusterClient client;
@@ -51,7 +51,7 @@ final class ChangeSender implements AutoCloseable {
   private boolean held;
   private long deadline = System.nanoTime() + ClusterClient.AGREEMENT.toNanos();
 
-  /** The fencings that were pending after {@link #FENCING}, and at each check since. */
+  /** The ids of the fencings that have been pending ever since {@link #FENCING} ran out. */
   private Optional<Set<String>> fencings = Optional.empty();
 
   /**
@@ -74,7 +74,10 @@ final class ChangeSender implements AutoCloseable {
     this.operation = settings.resource().isEmpty() ? Optional.empty() : pauseTimeout();
   }
 
-  /** Sends a change. If a new view leaves its outcome unknown, repeats it only if not made. */
+  /**
+   * Sends a change. If a new view leaves its outcome unknown, asks the CIB manager whether the
+   * change was made, and sends it again only if it was not.
+   */
   Element sendOnce(Element change) throws AdminException, IpcException {
     for (int tries = 1; ; tries++) {
       try {
@@ -96,7 +99,7 @@ final class ChangeSender implements AutoCloseable {
     return send(change, ImmutableSet.of(NOT_SYNCHRONISED, UNKNOWN_OUTCOME));
   }
 
-  /** Asks whether the next term contains the last change. Older versions refuse to answer. */
+  /** Asks the CIB manager whether the last change was made. Older versions refuse to answer. */
   private Element outcome(IpcException doubt) throws AdminException, IpcException {
     try {
       return send(Element.of("change-outcome"), ImmutableSet.of(NOT_SYNCHRONISED));
@@ -123,7 +126,7 @@ final class ChangeSender implements AutoCloseable {
       } catch (IpcException e) {
         String code = ClusterClient.code(e);
         if (code.equals("bad-request") && !named.equals(plain)) {
-          // The host of a remote node may run an older version, which refuses these attributes.
+          // A remote node's host may run an older version, which refuses author and operation.
           named = named.has(CibEditCodec.AUTHOR) ? named.without(CibEditCodec.AUTHOR) : plain;
           continue;
         }
@@ -171,7 +174,7 @@ final class ChangeSender implements AutoCloseable {
     settings.notices().accept("Waiting up to " + limit.toSeconds() + " s: " + reason + ".");
   }
 
-  /** Waits until another round has ended, so that a retry may succeed. False means give up. */
+  /** Waits for the end of another round. Returns whether the request should be sent again. */
   private boolean awaitRound() throws AdminException {
     if (!subscribed) {
       // The first event is the current state, which may already belong to a later round.
@@ -206,7 +209,7 @@ final class ChangeSender implements AutoCloseable {
     }
   }
 
-  /** Moves the deadline while a fencing runs, and once more after its end. */
+  /** Extends the wait while a fencing runs, and once after it. Returns whether it did. */
   private boolean extend() {
     if (!held || settings.timeout().isPresent() || fencings.filter(Set::isEmpty).isPresent()) {
       return false;

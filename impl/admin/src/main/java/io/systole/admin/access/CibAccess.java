@@ -15,13 +15,12 @@ public interface CibAccess {
   /** The variable that names a file to use instead of the cluster's CIB, as in Pacemaker. */
   String FILE_VARIABLE = "CIB_file";
 
-  /** The variable that names the user whose rights count. Naming another needs all rights. */
+  /** The variable with the user to act as. Acting as another user needs all rights. */
   String USER_VARIABLE = "CIB_user";
 
   /** The variable that makes commands work on the cluster of another machine. */
   String PORT_VARIABLE = "CIB_port";
 
-  /** Answers {@code <query>}. */
   Element query(Element query) throws AdminException;
 
   /** The answer to a question, as far as the caller may see it. */

@@ -70,8 +70,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Sets how long changes wait for a fencing, and the caller: the author of the changes, who
-   * receives the reason of each wait.
+   * Sets how long changes wait for a fencing. The caller is recorded as the author of the changes,
+   * and receives the reason of each wait.
    */
   public void holdChanges(Optional<Duration> timeout, Caller caller) {
     inPreview = caller.isInPreview();
@@ -99,7 +99,6 @@ public final class ClusterClient implements AutoCloseable {
     return !onRemoteNode && user.orElse(System.getProperty("user.name")).equals("root");
   }
 
-  /** Answers {@code <query>}. */
   public Element query(Element query) throws AdminException {
     return request("cib", query);
   }
@@ -221,7 +220,6 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** The transient attributes of all nodes. */
   public Element attributes() throws AdminException {
     return request("attributes", Element.of("attributes"));
   }
@@ -243,12 +241,14 @@ public final class ClusterClient implements AutoCloseable {
     update(publication.write(update.toBuilder()).build());
   }
 
-  /** Deletes a transient node attribute. */
   public void clearAttribute(String node, String name) throws AdminException {
     update(Element.of("update", "node", node, "name", name));
   }
 
-  /** May only queue the update: a node's loss can delay delivery beyond an agent's timeout. */
+  /**
+   * Sends an attribute update. For an agent it only queues the update, because after the loss of a
+   * node the delivery can take longer than the agent's timeout.
+   */
   private void update(Element attribute) throws AdminException {
     try {
       if (!inPreview && queuesAttributes) {
@@ -282,7 +282,10 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** The view's nodes without a controller. The CIB omits this during their time to return. */
+  /**
+   * The nodes of the view that have no controller. The CIB does not show that a controller is
+   * missing while the cluster still gives it time to return.
+   */
   public List<String> missingControllers() {
     return nodesInView(node -> node.attribute("member", "").equals("false"));
   }
@@ -303,7 +306,7 @@ public final class ClusterClient implements AutoCloseable {
           .map(node -> node.attribute("name", ""))
           .toList();
     } catch (IpcException e) {
-      // This node's controller is down too, or the user may not ask. The status needs no more.
+      // This node's controller is down, or the user may not ask. The list is optional.
       return List.of();
     }
   }
@@ -329,7 +332,6 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Answers {@code <ask-nodes>} or {@code <ask-agents>}. */
   public Element askNodes(Element request) throws AdminException {
     return request("controller", request);
   }
@@ -344,12 +346,10 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Sends a request to the node's replica of the store. */
   public Element store(Element request) throws AdminException {
     return store(request, options(STORE).requestTimeout());
   }
 
-  /** Sends a request to the node's replica of the store, with a timeout of its own. */
   public Element store(Element request, Duration timeout) throws AdminException {
     try {
       return client(STORE).request(request, timeout);

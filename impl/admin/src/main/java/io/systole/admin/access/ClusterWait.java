@@ -9,7 +9,7 @@ public interface ClusterWait {
   /** Waits, and returns the first CIB that shows the wanted state. */
   Element on(ClusterClient cluster, Observer observer) throws AdminException;
 
-  /** Receives each CIB in which work is left, and the latest CIB again every second. */
+  /** Receives the CIB during a wait: each new version that does not end it, and every second. */
   @FunctionalInterface
   interface Observer {
     void see(Element cib) throws AdminException;

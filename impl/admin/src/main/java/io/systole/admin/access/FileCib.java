@@ -60,7 +60,7 @@ public final class FileCib implements CibAccess {
                         "Ask an administrator for the right (section acls)."));
     try {
       Element answer = CibQuery.answer(seen, query, XmlLimits.FILE);
-      // A CIB has a version and all sections, also where the user may not see them.
+      // Reading the user's part as a CIB has added a version and all sections. Omit them.
       return acl.isPresent() && answer.equals(seen.root())
           ? acl.get().visible(cib.root()).orElse(answer)
           : answer;
@@ -106,8 +106,9 @@ public final class FileCib implements CibAccess {
   }
 
   /**
-   * Counts a change of only the attributes of {@code <cib>} as an update, not as a new epoch, as
-   * Pacemaker does. A cluster cannot do so, because it stores only changes that raise the epoch.
+   * Sets the version as Pacemaker does: a change of only the attributes of {@code <cib>} raises
+   * {@code num_updates}, not {@code epoch}. A cluster cannot do so, because it stores only changes
+   * that raise {@code epoch}.
    */
   private static Element counted(Cib before, EditResult.Applied applied, Element change) {
     Cib after = applied.cib();
@@ -128,8 +129,8 @@ public final class FileCib implements CibAccess {
   }
 
   /**
-   * Extends a replacement of the whole CIB to the status. A running cluster keeps its own status,
-   * but a file has none to keep.
+   * Makes a change that replaces the whole CIB replace the status section too. A running cluster
+   * would keep its status, but a file has no live status to keep.
    */
   private static Element withStatus(Element change) {
     Element.Builder all = change.toBuilder();

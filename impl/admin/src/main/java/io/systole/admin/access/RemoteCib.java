@@ -117,7 +117,7 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
         };
     if (!change.dryRun() && !after.equals(before)) {
       Element diff = PatchCodec.write(Patchset.between(before, after));
-      // The server may show an older schema than it has, so <cib> is not compared as a whole.
+      // The server may report an older schema than it has, so omit the full new <cib> tag.
       List<Element> changes =
           diff.children().stream()
               .map(one ->

@@ -37,9 +37,6 @@ public class Session implements AutoCloseable {
   private Optional<ProgressReporter> reporter = Optional.empty();
   private boolean awaitsAttributes;
 
-  /**
-   * @param file the node's configuration file
-   */
   public Session(Path file, Caller caller) {
     this.file = file;
     this.caller = caller;
@@ -82,7 +79,6 @@ public class Session implements AutoCloseable {
         : new FileCib(Path.of(named), user);
   }
 
-  /** The shadow copy that the environment names. */
   public Optional<ShadowCopy> shadow() throws AdminException {
     return ShadowCopy.active(caller.environment());
   }
@@ -259,14 +255,14 @@ public class Session implements AutoCloseable {
       try {
         Runtime.getRuntime().removeShutdownHook(hook);
       } catch (IllegalStateException ending) {
-        // The process is ending, and runs the task.
+        // The JVM is shutting down, so the task runs and can no longer be cancelled.
       }
     };
   }
 
   /**
-   * Makes this session wait until transient attributes are set, even if the caller is an agent. By
-   * default an agent's updates are only queued.
+   * Makes each update of a transient attribute wait until the attribute is set. By default, the
+   * updates of a caller that is an agent return as soon as they are queued.
    */
   public void awaitAttributes() {
     awaitsAttributes = true;

@@ -49,7 +49,10 @@ public record ShadowCopy(String name, Path file) {
     return name.isEmpty() ? Optional.empty() : Optional.of(named(environment, name));
   }
 
-  /** Front ends expect an administrator's copy beside the CIB. A copy in HOME stays there. */
+  /**
+   * The path of a shadow copy. Front ends expect an administrator's copy in the folder of the CIB,
+   * so it is placed there unless it already exists under HOME.
+   */
   private static Path place(UnaryOperator<String> environment, String file) {
     String folder = environment.apply(FOLDER_VARIABLE);
     if (!folder.isEmpty()) {
@@ -104,7 +107,6 @@ public record ShadowCopy(String name, Path file) {
     }
   }
 
-  /** Deletes the copy's file, if it exists. */
   public void delete() throws AdminException {
     try {
       Files.deleteIfExists(file);

@@ -42,7 +42,7 @@ public record Batch(List<Action<?>> edits, Duration limit) implements Action<Cib
     Element after = ConfigurationDiff.between(before, sum.cib()).isEmpty() ? before : sum.cib();
     Action<CibVersion> atOnce =
         own -> own.applyIfUnchanged(ConfigurationEdits.between(own.cib(), after));
-    // An edit may ask where a resource runs, so it must not see the effects of the stop.
+    // An edit may ask where a resource runs, so it gets the status from before the stop.
     ChangeStep.Rewrite afterStop =
         cib -> {
           Element edited = withStatusOf(cib, sum(target, withStatusOf(before, cib)).cib());
@@ -96,7 +96,7 @@ public record Batch(List<Action<?>> edits, Duration limit) implements Action<Cib
         TransitionSequence.of(after, now, Origin.LIVE).rest());
   }
 
-  /** Fails if more services are lost than previewed. A node can fail during the stop. */
+  /** Fails if more services would be down than previewed, as after a node failed meanwhile. */
   private static void requireNoFurtherLoss(List<String> previewed, List<String> now)
       throws AdminException {
     List<String> further = now.stream().filter(id -> !previewed.contains(id)).toList();

@@ -63,7 +63,7 @@ public final class Cleanup {
   /** The ids of the selected resources, as histories and fail counts spell them. */
   private final Set<String> ids = new TreeSet<>();
 
-  /** Removed resources that still run. Their failures are counted, but not cleaned up. */
+  /** The ids of deleted resources that still run. Their failures are counted, but kept. */
   private final Set<String> protectedIds = new TreeSet<>();
 
   private final Optional<String> operation;
@@ -143,7 +143,7 @@ public final class Cleanup {
         : List.of(Running.node(cluster, node.get()));
   }
 
-  /** The online nodes that need no fencing. That depends on options the user may not see. */
+  /** The online nodes that need no fencing, judged from the whole CIB with its hidden options. */
   private static List<Node> soundNodes(Target target, ClusterState cluster) throws AdminException {
     Optional<ClusterStatus> real =
         target.session().cib().askIfRestricted(new ClusterStatus.Summary());

@@ -53,9 +53,9 @@ public record EditAfterStop(ConfigurationEdit edit, boolean force, Duration limi
   }
 
   /**
-   * How the resources are stopped.
+   * The settings for stopping resources before an edit.
    *
-   * @param deletes whether the resources are deleted, not renamed
+   * @param deletes whether the edit deletes the resources; otherwise it renames them
    */
   record Manner(boolean force, boolean deletes, Duration limit) {}
 
@@ -154,8 +154,8 @@ public record EditAfterStop(ConfigurationEdit edit, boolean force, Duration limi
   }
 
   /**
-   * The last members of a resource's group, if the edit removes only these members and an ordering
-   * waits for the group or its clone. Otherwise empty.
+   * The members that the edit removes from the group of {@code member}. Empty unless they are the
+   * group's last members, others remain, and an ordering waits for the group or its clone.
    */
   private static List<String> awaitedTail(ClusterState cluster, Resource member, Set<String> gone) {
     Resource group = member.parent();

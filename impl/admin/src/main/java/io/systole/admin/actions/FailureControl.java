@@ -43,7 +43,10 @@ public final class FailureControl {
     return ResourceControl.setMeta(id, UNTIL, "");
   }
 
-  /** Removes the holds of a clone, given its id or a member's, and returns their nodes. */
+  /**
+   * Lets the failed primaries of a clone start again, and returns the nodes on which they were held
+   * stopped. {@code id} may name the clone or a member.
+   */
   public static Action<List<String>> release(String id, Optional<String> node) {
     return target -> {
       ClusterState cluster = Services.present(target.cib());

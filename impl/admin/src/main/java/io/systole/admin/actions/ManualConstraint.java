@@ -42,7 +42,7 @@ public record ManualConstraint(
     }
     boolean replaces = isThere(cib, id());
     if (replaces && !ban && !access.isLive()) {
-      // Pacemaker deletes and creates in two changes. A running cluster would act on the first.
+      // Delete, then create, as Pacemaker does. A live cluster would act on the deletion alone.
       access.edit(removal(id()));
       replaces = false;
     }
@@ -50,7 +50,6 @@ public record ManualConstraint(
         Element.of(replaces ? "replace" : "create", "section", "constraints").plus(element()));
   }
 
-  /** The edit that removes a location constraint. */
   public static Element removal(String id) {
     return Element.of("delete", "section", "constraints")
         .plus(Element.of("rsc_location", "id", id));

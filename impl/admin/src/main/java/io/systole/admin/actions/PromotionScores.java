@@ -51,8 +51,8 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
   }
 
   /**
-   * The edits that swap the scores so that the newly promoted node has the higher ones. Empty if it
-   * has them already.
+   * The edits that swap the promotion scores of the two nodes, so that the newly promoted node has
+   * the higher ones. Empty if it has them already.
    */
   static List<Element> exchange(Element cib, List<PromotionScores> all) throws AdminException {
     List<Element> edits = new ArrayList<>();
@@ -90,7 +90,7 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
     return !writes.isEmpty();
   }
 
-  /** A missing or negative score is the agent's refusal, and is never overwritten. */
+  /** The writes that swap scores. A missing or negative score forbids promotion, and stays. */
   private static List<Write> writes(Element cib, List<PromotionScores> all) throws AdminException {
     ClusterState cluster = Services.present(cib);
     List<Write> writes = new ArrayList<>();

@@ -75,7 +75,7 @@ public record SwitchoverRoute(
     return from.equals(to);
   }
 
-  /** A copy of the CIB in which the promoted role has to leave its node. */
+  /** A copy of the CIB with a temporary ban of the promoted role from the barred nodes. */
   Element held(Element cib, TemporaryStop stop) {
     Draft draft = new Draft(cib, Optional.empty());
     stop.banPromotion(draft, cloneId, barred);

@@ -19,7 +19,7 @@ public record ChangeAdvice(Caller caller, AgentCatalog agents) {
     modified(before, after);
   }
 
-  /** Warns only of the end of maintenance. */
+  /** Warns if a change has ended maintenance. It gives none of the other warnings. */
   public void modified(Element before, Element after) {
     MaintenanceEnd.warning(before, after).forEach(caller.notices());
   }

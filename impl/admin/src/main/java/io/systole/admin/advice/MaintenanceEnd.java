@@ -36,7 +36,7 @@ public final class MaintenanceEnd {
     if (unmanaged.isEmpty()) {
       return List.of();
     }
-    // Use the status from before the change: the cluster may have begun to act by now.
+    // Plan with the status from before the change, since the cluster may already be acting.
     Element handedBack =
         after
             .withoutChildren(child -> child.is("status"))

@@ -62,7 +62,6 @@ public final class AgentCatalog {
     return new AgentName(parts.getFirst(), count == 3 ? parts.get(1) : "", parts.getLast());
   }
 
-  /** The agent of a {@code <primitive>}. */
   public static AgentName nameOf(Element primitive) {
     return new AgentName(
         primitive.attribute("class", ""),

@@ -49,7 +49,6 @@ public record AttributeLocation(
     };
   }
 
-  /** The place of a node's permanent attributes. */
   public static AttributeLocation ofNode(Element node, boolean utilization, String only) {
     return new AttributeLocation(
         "nodes",
@@ -61,7 +60,6 @@ public record AttributeLocation(
         only);
   }
 
-  /** The place of a node's transient attributes. */
   public static AttributeLocation ofStatus(
       Element cib, Element node, boolean utilization, String only) {
     return new AttributeLocation(
@@ -84,7 +82,7 @@ public record AttributeLocation(
     return sets.equals("utilization") ? UtilizationAttributes.attribute(name) : name;
   }
 
-  /** The pairs that match {@code meant}, in document order, without temporary changes. */
+  /** The name-value pairs that match {@code meant}, in document order, except temporary ones. */
   public ImmutableList<Element> pairs(Predicate<Element> meant) {
     return pairs(set -> !TemporaryChanges.isTemporary(set), meant);
   }

@@ -13,14 +13,12 @@ import java.util.TreeMap;
 /** The tickets of a CIB: those with a stored state, and those that constraints name. */
 public record Tickets(Element cib) {
 
-  /** The element in which the state of a ticket is stored. */
   public static final String STATE = "ticket_state";
 
   public static final String GRANTED = "granted";
   public static final String STANDBY = "standby";
   public static final String LAST_GRANTED = "last-granted";
 
-  /** Where the state of a ticket is in the CIB. */
   public static String path(String id) {
     return "/cib/status/tickets/" + STATE + "[@id=" + CibXPath.quoted(id) + "]";
   }

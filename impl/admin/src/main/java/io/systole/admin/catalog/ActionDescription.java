@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 public record ActionDescription<A extends Action<?>>(
     String name, String command, String summary, List<ActionField> fields, Maker<A> maker) {
 
-  /** Makes the action from its values. */
   @FunctionalInterface
   public interface Maker<A> {
     A make(ActionValues values) throws AdminException;

@@ -26,7 +26,6 @@ public record ActionField(
   /** The name of the field whose value is a {@link NodeRule}. */
   static final String RULE = "rule";
 
-  /** The type of a field. */
   public enum Shape {
     REQUIRED,
     OPTIONAL,
@@ -46,7 +45,7 @@ public record ActionField(
     /** An argument whose default is the node on which the command runs. */
     OWN_NODE,
     OPTION,
-    /** Each choice but the default is an option without a value. */
+    /** Each choice but the default is a flag of its own, such as {@code --resource-defaults}. */
     CHOICE_OPTIONS,
     /** A secret. It is typed or read from standard input, and never shown. */
     INPUT
@@ -89,7 +88,6 @@ public record ActionField(
     return choices.isEmpty() || choices.contains(value);
   }
 
-  /** This field's part of the usage line. */
   String synopsis() {
     if (syntax == Syntax.ARGUMENTS) {
       return placeholder + "...";

@@ -112,7 +112,6 @@ public final class ClusterEdits {
 
   private ClusterEdits() {}
 
-  /** Parses a value of the field {@code scope}. */
   public static SetOptions.Scope scope(String choice) {
     return switch (choice) {
       case "resource-defaults" -> SetOptions.Scope.RESOURCE_DEFAULTS;

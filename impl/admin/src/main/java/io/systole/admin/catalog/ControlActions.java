@@ -201,7 +201,7 @@ public final class ControlActions {
     return ResourceControl.Term.parse(Instant.now(), values.optional(FOR));
   }
 
-  /** Refuses a node without a resource: a command line would take the node for the resource. */
+  /** Refuses a node given without a resource: on a command line, one name means a resource. */
   private static Optional<String> anyResource(ActionValues values) throws AdminException {
     if (values.has(ONLY_ON) && !values.has(ANY_RESOURCE)) {
       throw AdminException.usage("a node needs a resource", "Name a resource, or no node.");

@@ -28,12 +28,12 @@ public interface Action<R> {
     return AgentCheck.NONE;
   }
 
-  /** The final result, given the planned result and the real CIB's version after execution. */
+  /** Updates the result of {@code perform} with the CIB version that the execution produced. */
   default R executed(R planned, CibVersion version) {
     return planned;
   }
 
-  /** The consumer that receives a line before each wait. */
+  /** Receives a line such as "Waiting for db to stop" before each wait of this action. */
   default Consumer<String> progress(Session session) {
     return session.caller().notices();
   }

@@ -10,10 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** One step of an action. */
 public sealed interface ChangeStep {
 
-  /** Sends a {@code <change>}. */
   record Edit(Element change) implements ChangeStep {}
 
   /** Merges a fragment into a section. It is repeated if its outcome is unknown. */
@@ -53,9 +51,9 @@ public sealed interface ChangeStep {
       implements ChangeStep {}
 
   /**
-   * Ends a hold and makes the lasting edit, in one change. Others may have changed the
-   * configuration during the hold. So the edit is computed again, and must still result in {@code
-   * difference}.
+   * Undoes a {@code Hold} and makes the action's permanent edit, in one change. Others may have
+   * changed the configuration during the hold, so the edit is computed again, and must still result
+   * in {@code difference}.
    */
   record Release(Hold hold, Rewrite edit, ConfigurationDiff difference) implements ChangeStep {}
 

@@ -28,7 +28,7 @@ public final class Changes {
    */
   public record Done<R>(R result, Optional<Preview> preview, Expectation expectation) {}
 
-  /** Sees the verified steps before the first one is executed, and may refuse them. */
+  /** A last check of an action's verified steps before any is executed. It may refuse them. */
   private interface Review {
     Optional<Preview> of(Target target) throws AdminException;
   }
@@ -88,7 +88,7 @@ public final class Changes {
         .result();
   }
 
-  /** Performs a previewed action, but plans it again and fails if it interrupts a service. */
+  /** Performs a previewed action. Fails first if a new simulation shows a service interrupted. */
   public static <R> R applyWithoutInterruption(Session session, Action<R> action, String basis)
       throws AdminException {
     return execute(
@@ -110,7 +110,7 @@ public final class Changes {
     return target.copy().root();
   }
 
-  /** A CIB as an action would leave it, without a session. The action may use only the CIB. */
+  /** A CIB as an action would leave it. The action gets no access to a node or its daemons. */
   public static Element onCopy(Element cib, Action<?> action) throws AdminException {
     CibAccess copy = new RecordingCib(cib, true);
     try (Session session =
@@ -187,7 +187,7 @@ public final class Changes {
   private static void askCluster(CibAccess access, Target target) throws AdminException {
     Element question = Element.of("change", "dry-run", "true");
     for (ChangeStep step : target.steps()) {
-      // A hold's release cancels it out in the combined edits, so check the hold separately.
+      // In the combined edits the release undoes the hold, so check the hold by itself.
       if (step instanceof ChangeStep.Hold hold) {
         Element _ = access.change(question.withChildren(hold.change().children()));
       }
@@ -197,7 +197,7 @@ public final class Changes {
     }
   }
 
-  /** Builds the result. If an action names and changes nothing, all services are expected. */
+  /** If the action has no step and names no resource, {@code --wait} judges all services. */
   private static <R> Done<R> done(R result, Target target, Optional<Preview> preview) {
     Expectation own = target.expectation();
     return new Done<>(

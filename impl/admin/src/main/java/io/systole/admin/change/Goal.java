@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  */
 public record Goal(Kind kind, String resource, String node, long instances) {
 
-  /** The kinds of state that a goal can require. */
   public enum Kind {
     STOPPED,
     STARTED,
@@ -64,7 +63,10 @@ public record Goal(Kind kind, String resource, String node, long instances) {
         .collect(toImmutableList());
   }
 
-  /** A sentence per missed goal, given the CIB just read. A resource's hidden members count. */
+  /**
+   * A sentence for each goal that is not reached in {@code read}, the CIB that the caller has just
+   * read. The members of a resource count even if they are hidden from the caller.
+   */
   public static ImmutableList<String> missed(List<Goal> goals, Session session, Element read)
       throws AdminException {
     Expectation expectation = new Expectation(ImmutableSet.of(), ImmutableList.copyOf(goals));

@@ -90,8 +90,7 @@ public record Outcome(
         if (e.kind() != AdminException.Kind.TIMEOUT) {
           throw e;
         }
-        // The time for a promotion score is over. A promotion that has begun meanwhile may still
-        // end.
+        // Stop waiting for promotion scores, but let a promotion that has begun finish.
         cib =
             session.await(
                 new WaitForIdle.Idle(
@@ -102,7 +101,7 @@ public record Outcome(
     return session.cib().ask(new Reached(expectation), cib);
   }
 
-  /** A cluster without an online node is idle but not formed. Access lists may hide the nodes. */
+  /** Whether a node is online. Also true if access lists may be hiding the nodes. */
   static boolean hasFormed(Element cib) {
     return !cib.has("validate-with")
         || ClusterOptions.withoutRules(cib).flag(ClusterOption.ENABLE_ACL)
@@ -153,8 +152,9 @@ public record Outcome(
   }
 
   /**
-   * Judges one service. The dependents of a stopped resource are meant to stop too. A clone may
-   * lack instances because of a ban or an offline node, but not because of a failure.
+   * Judges whether one service is as wanted. If the action {@code stops} a resource, a service that
+   * is down counts as wanted, since dependents stop too. A clone may lack instances because of a
+   * ban or an offline node, but not because of a failure.
    */
   private static Service service(
       ClusterState cluster, Resource top, HealthState state, boolean stops) {

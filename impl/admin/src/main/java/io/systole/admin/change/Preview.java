@@ -40,8 +40,8 @@ public record Preview(
   }
 
   /**
-   * A basis that cannot be used to test a guessed secret. The digest covers the version in place of
-   * the secrets, so any change of the configuration outdates it.
+   * A digest for {@code basis} that cannot be used to test a guessed secret. It covers the CIB's
+   * version in place of the secrets, so any change of the configuration outdates it.
    */
   public static String basisWithoutSecrets(Element cib) {
     return new Redaction(_ -> false)

@@ -90,7 +90,7 @@ final class RecordingCib implements CibAccess {
     recorded.add(new Recorded(step, edits, root()));
   }
 
-  /** Access lists may hide parts of the original. Only the cluster can then validate a change. */
+  /** Stops validating changes here, because access lists may hide parts of the copied CIB. */
   void leaveValidationToCluster() {
     partial = true;
   }
@@ -107,7 +107,6 @@ final class RecordingCib implements CibAccess {
     return List.copyOf(recorded);
   }
 
-  /** All edits so far. */
   List<Element> edits() {
     return recorded.stream().flatMap(one -> one.edits().stream()).toList();
   }

@@ -33,14 +33,13 @@ public final class RightsForecast {
   private static final Pattern ONE_ELEMENT =
       Pattern.compile(".*\\[@id\\s*=\\s*['\"]([^'\"]*)['\"]]");
 
-  /** A pattern for the element names that resources, nodes and options have in common. */
+  /** A pattern for the names of the elements that hold the settings of a resource or node. */
   private static final String SETTINGS = "nvpair|op|operations|rule|\\w+_attributes|utilization";
 
-  /** The answer for one action. */
   public enum Answer {
     ALLOWED,
     REFUSED,
-    /** The action would change nothing, or it fails for another reason. */
+    /** Undecided: the action would change nothing, or fails for a reason other than rights. */
     OPEN
   }
 
@@ -115,13 +114,13 @@ public final class RightsForecast {
     return acl.writablePaths().isEmpty();
   }
 
-  /** Records the edits of an action on a copy, and checks them as the cluster does. */
+  /** Predicts whether the user may perform an action, by trying its edits on a copy of the CIB. */
   public Answer to(Session session, Action<?> action) {
     try {
       Target target = new Target(session, view.visibility().seen(), true);
       target.copy().leaveValidationToCluster();
       var _ = action.perform(target);
-      // A hold's release cancels it out in the combined edits, so check each hold first.
+      // In the combined edits the release undoes the hold, so check each hold by itself.
       for (ChangeStep step : target.steps()) {
         if (step instanceof ChangeStep.Hold hold) {
           check(hold.change().children());
@@ -135,7 +134,7 @@ public final class RightsForecast {
   }
 
   /**
-   * Whether the user can change an object, or add an object to an area, with suitable values.
+   * Whether the user may make at least one edit of an object, or add an object to an area.
    *
    * @param id the object's id; empty for a new object
    */

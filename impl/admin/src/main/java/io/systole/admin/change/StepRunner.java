@@ -104,13 +104,13 @@ final class StepRunner {
     try {
       send(hold.change());
     } catch (AdminException e) {
-      // An unanswered change may have been made. A change refused as outdated was not.
+      // After an error the hold may still be in the CIB, unless it was refused as outdated.
       held = held.filter(_ -> e.kind() != Kind.OLD);
       throw e;
     }
   }
 
-  /** Runs a wait step. Later waits also cover the dependents that stop during this wait. */
+  /** Runs a wait step. Primitives that have stopped by its end are added to later waits. */
   private void await(ChangeStep.Wait wait) throws AdminException {
     progress.accept("Waiting for " + wait.event());
     Element cib =

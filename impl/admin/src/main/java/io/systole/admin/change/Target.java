@@ -57,12 +57,12 @@ public final class Target {
     return target;
   }
 
-  /** The steps that an action has recorded on a separate copy, and the CIB after them. */
+  /** The result of {@code tryOut}: the steps that the action recorded, and the CIB after them. */
   public record Trial(List<ChangeStep> steps, Element cib) {}
 
   /**
-   * Performs an action on a separate copy. This target takes over the action's notes, its resources
-   * and the errors that it tolerates, but none of its steps.
+   * Performs an action on a copy of the CIB {@code other}. This target takes over the action's
+   * notes, the resources it concerns and the errors it tolerates, but none of its steps.
    */
   public Trial tryOut(Action<?> action, Element other) throws AdminException {
     Target part = new Target(session, other, copy.isLive());
@@ -105,7 +105,7 @@ public final class Target {
         : versionOf(copy.change(boundTo(cib, edits)));
   }
 
-  /** Makes a small edit that applies even if others change the configuration meanwhile. */
+  /** Records the edits that lead to {@code edited}. They apply even after a concurrent change. */
   public void merge(Element edited) throws AdminException {
     ImmutableList<CibEdit> edits = ConfigurationEdits.between(cib, edited);
     if (edits.size() == 1 && edits.getFirst() instanceof CibEdit.Modify only) {
@@ -115,22 +115,22 @@ public final class Target {
     }
   }
 
-  /** Makes a temporary change that outlasts the action. The cluster undoes it after the session. */
+  /** Records a temporary change that the cluster undoes when the session, not the action, ends. */
   public void holdForSession(Element held) throws AdminException {
     Element _ = copy.change(change(held, ""));
   }
 
   /**
-   * Stops resources temporarily.
+   * Records a step that stops resources temporarily.
    *
-   * @param held the CIB during the hold
-   * @param free the CIB after the hold
+   * @param held the CIB with the temporary stop
+   * @param free the CIB after the temporary stop is undone
    */
   public ChangeStep.Hold hold(String purpose, Element held, Element free) throws AdminException {
     return hold("temporary stop", purpose, change(held, ""), marks(held, free));
   }
 
-  /** Temporarily bans a role from other nodes. The cluster ends the ban if {@code node} is lost. */
+  /** Records a temporary ban that moves a role to {@code node}. It ends if that node is lost. */
   public ChangeStep.Hold holdFor(String node, String purpose, Element held) throws AdminException {
     return hold("temporary ban", purpose, change(held, node), marks(held, cib));
   }
@@ -176,12 +176,12 @@ public final class Target {
     copy.record(call, List.of(asIf));
   }
 
-  /** Lets the preview assume edits that an agent or a later step will make. */
+  /** Makes the preview include edits that an agent or a later step will make. Nothing is sent. */
   public void assume(List<Element> edits) throws AdminException {
     call(() -> {}, edits.toArray(Element[]::new));
   }
 
-  /** Adds a fencing. The preview needs the right to set the node attribute "terminate". */
+  /** Records a fencing. To preview it, the user needs the right to set "terminate" on the node. */
   public void fence(Fencing fencing, ChangeStep.Call call) throws AdminException {
     copy.record(
         new ChangeStep.Fence(fencing, call),
@@ -199,7 +199,7 @@ public final class Target {
     notes.add(text);
   }
 
-  /** Lets {@code --wait} judge these resources, even if the action does nothing to them. */
+  /** Makes {@code --wait} check the state of these resources, even if no step touches them. */
   public void concerns(Collection<String> resources) {
     expectation = expectation.with(resources);
   }
@@ -223,7 +223,6 @@ public final class Target {
     return revealsSecret;
   }
 
-  /** The version in the answer to a change. */
   public static CibVersion versionOf(Element changed) {
     return CibVersion.parse(changed.attribute("version", "")).orElse(CibVersion.ZERO);
   }

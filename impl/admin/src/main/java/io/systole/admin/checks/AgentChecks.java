@@ -21,7 +21,6 @@ import java.util.TreeMap;
 
 /** Checks that a node has the agents that it may need, and that they get the advised timeouts. */
 record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings out) {
-  /** The agents of the node. */
   @FunctionalInterface
   interface Catalog {
     AgentMetadata describe(AgentName agent) throws AdminException;

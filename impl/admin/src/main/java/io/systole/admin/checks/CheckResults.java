@@ -104,7 +104,6 @@ public record CheckResults(ImmutableList<Scope> scopes) {
         .anyMatch(one -> one.severity().equals("error") && one.silenced().isEmpty());
   }
 
-  /** The element {@code <checks>}. */
   public Element xml() {
     return Element.of("checks").withChildren(scopes.stream().map(Scope::xml).toList());
   }

@@ -21,7 +21,6 @@ record FencingChecks(ClusterState cluster, Findings out) {
   private static final ImmutableMap<String, Integer> CLOUDS =
       ImmutableMap.of("fence_azure_arm", 900, "fence_aws", 600, "fence_gce", 300);
 
-  /** Queries to the running fencer. */
   interface Fencer {
     boolean canFence(String node) throws AdminException;
 

@@ -42,7 +42,10 @@ public final class RemoteAgentRights {
   /** The agents for which one node lacks rights, and the commands that grant the rights. */
   public record Refusal(String text, String remedy) {}
 
-  /** A right that an agent needs if its script matches. Systole's agents call {@code publish}. */
+  /**
+   * A right that an agent needs if a line of its script matches the pattern. Systole's own agents
+   * set transient attributes by calling {@code publish}.
+   */
   private enum Need {
     READ("crm_(attribute|master|failcount|mon|resource|ticket)|cibadmin|ocf_promotion_score"),
     TRANSIENT(
@@ -58,9 +61,7 @@ public final class RemoteAgentRights {
     }
   }
 
-  /**
-   * @param part a sample path, as nested elements, that the permission has to cover
-   */
+  /** A permission that an agent needs. A user has it if the access lists cover {@code part}. */
   private record Permission(boolean write, String xpath, Element part) {
     String word() {
       return write ? "\"write=" + xpath + "\"" : "read=" + xpath;

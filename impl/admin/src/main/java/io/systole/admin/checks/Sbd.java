@@ -24,7 +24,6 @@ public record Sbd(Shell shell, ImmutableMap<String, String> settings) {
    */
   public record Header(int watchdog, int msgwait) {
 
-    /** The {@code msgwait} that SBD's manual advises. */
     public int advisedMsgwait() {
       return 2 * watchdog;
     }

@@ -41,7 +41,6 @@ public final class Silences {
             Element.of("cluster_property_set", "id", "cib-bootstrap-options").plus(pair));
   }
 
-  /** Marks the findings that are silenced now. */
   static Scope apply(Scope scope, ClusterState cluster) {
     return new Scope(
         scope.node(),

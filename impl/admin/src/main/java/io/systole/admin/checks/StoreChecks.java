@@ -29,7 +29,6 @@ record StoreChecks(StorePause pause, Findings out) {
   /** Keys whose leases may expire: a Kubernetes API server recreates them, and keeps running. */
   private static final String HARMLESS = "/masterleases/";
 
-  /** Reads keys of the store. */
   interface Keys {
     Optional<String> value(String key) throws AdminException;
   }

@@ -53,12 +53,14 @@ public record StorePause(Duration detection, Duration fencing) {
     }
   }
 
-  /** The whole pause in seconds, rounded up. */
   public long seconds() {
     return Math.ceilDiv(detection.plus(fencing).toMillis(), 1000);
   }
 
-  /** The shortest safe lease. A third may pass before its renewal, and some holders stop early. */
+  /**
+   * The shortest lease that survives the store's pause. It is twice the pause, because a third of a
+   * lease may pass before its renewal, and some holders stop before their lease ends.
+   */
   public long leastLeaseSeconds() {
     return 2 * seconds();
   }

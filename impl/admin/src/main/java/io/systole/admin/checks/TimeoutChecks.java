@@ -26,7 +26,10 @@ final class TimeoutChecks {
     this.cluster = cluster;
   }
 
-  /** Also reads hiccups: a history has only a monitor's first run and other tasks' last run. */
+  /**
+   * Reads the durations from histories and from {@code Hiccup} records. A history alone has only
+   * the first run of a monitor and the last run of other tasks.
+   */
   void check(Findings out) {
     for (Hiccups.OfResource one : Hiccups.of(cluster)) {
       Hiccup hiccup = one.hiccup();

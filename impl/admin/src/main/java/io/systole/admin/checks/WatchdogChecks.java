@@ -47,7 +47,7 @@ record WatchdogChecks(
     }
   }
 
-  /** Checks corosync.conf, which can differ from the running engine that the fencer checks. */
+  /** Checks the quorum settings in corosync.conf. The fencer checks only the running engine's. */
   private void votes(Optional<NodeConfiguration.Watchdog> own)
       throws CorosyncConf.MalformedException {
     EngineQuorum.of(conf)
@@ -163,7 +163,7 @@ record WatchdogChecks(
     }
   }
 
-  /** The configured wait for watchdog fencing; negative if it follows the watchdog's timeout. */
+  /** The value of {@code fencing-watchdog-timeout}; -1 if it is derived from the watchdog's. */
   private long waitedSeconds() {
     return cluster
         .map(known -> WatchdogWait.of(known.options().values()))

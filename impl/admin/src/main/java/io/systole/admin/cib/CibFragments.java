@@ -83,7 +83,6 @@ public final class CibFragments {
             element -> element.is(NvPair.TAG) && element.attribute("name", "").equals(attribute));
   }
 
-  /** All location constraints of a CIB. */
   public static Stream<Element> locations(Element cib) {
     return cib.at("configuration", "constraints").stream()
         .flatMap(all -> all.children("rsc_location").stream());
@@ -115,7 +114,7 @@ public final class CibFragments {
     };
   }
 
-  /** A set fragment for {@code owner} that sets a value. An existing pair keeps its place. */
+  /** An attribute set that sets a value when merged into {@code owner}, reusing existing ids. */
   public static Element attribute(Element owner, String setName, String name, String value) {
     ImmutableList<Element> sets = owner.children(setName);
     for (Element set : sets) {
@@ -163,7 +162,6 @@ public final class CibFragments {
         .plus(Element.of(NodeState.TAG, "id", id, "uname", node).plus(bare(known).plus(set)));
   }
 
-  /** The {@code <transient_attributes>} of the node with this id. */
   public static Stream<Element> transientSections(Element cib, String nodeId) {
     return NodeState.all(cib).stream()
         .map(NodeState::element)

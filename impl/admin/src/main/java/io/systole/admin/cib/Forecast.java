@@ -46,7 +46,10 @@ public final class Forecast {
     return Services.busy(cib, live(cib, nowEpochSeconds, Origin.LIVE));
   }
 
-  /** Previews restarts only for a live CIB: a saved CIB's digests may be of masked parameters. */
+  /**
+   * A planner that previews restarts only for a live CIB. In a saved CIB the parameters may be
+   * masked, so that they cannot be compared with their digests.
+   */
   private static LivePlan previewing(long now, Origin origin) {
     return origin == Origin.LIVE ? planner(now, origin).previewing() : planner(now, origin);
   }

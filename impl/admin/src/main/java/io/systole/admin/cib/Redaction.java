@@ -72,14 +72,13 @@ public final class Redaction {
     return hidden(element);
   }
 
-  /** Learns the secrets of a CIB. */
   public void learnAll(Element element) {
     element.descendants().flatMap(part -> rule.secrets(part).stream()).forEach(this::learn);
   }
 
   /**
-   * A CIB with the secrets masked in its parameters and free texts, which can still be planned. The
-   * caller has to replace the digests. Ids and names stay, even if one equals a password.
+   * Masks the secrets in a CIB's parameters and free texts. The scheduler can still plan it, but
+   * the caller has to replace the digests. Ids and names stay, even if one equals a password.
    */
   public Element values(Element cib) {
     learnAll(cib);

@@ -23,7 +23,6 @@ public final class AccessView {
     this.how = how;
   }
 
-  /** The format in which the rights are shown. */
   public enum How {
     /** Each line is coloured: green if writable, blue if readable, red if denied. */
     COLOR,

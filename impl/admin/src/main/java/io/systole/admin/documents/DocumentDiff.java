@@ -20,7 +20,10 @@ import java.util.TreeMap;
  * faster.
  */
 public final class DocumentDiff {
-  /** The prefix of an XML comment that gives the next change's position in a comment-free CIB. */
+  /**
+   * Begins an XML comment in a patchset. The comment gives the position that the next change has in
+   * a CIB without XML comments.
+   */
   static final String PLAIN_POSITION = " position without comments: ";
 
   static final ImmutableList<String> VERSION =
@@ -88,7 +91,7 @@ public final class DocumentDiff {
   private void compare(String path, Element before, Element after) {
     compareAttributes(path, before, after);
     Map<String, Integer> young = places(after);
-    // The children that stay, by new index: the old element, and its old rank among them.
+    // A child that stays: its old element, and its old position among the children that stay.
     record Kept(Element element, int rank) {}
     Map<Integer, Kept> kept = new TreeMap<>();
     List<Element> gone = new ArrayList<>();

@@ -148,8 +148,9 @@ public record AddConstraint(
   }
 
   /**
-   * The resources in the order of the CIB's set. Exported files have that order already. They use
-   * filler words only to protect a resource that is named like a filler word.
+   * The resources in the order of a {@code <resource_set>}: a colocation chain is reversed. An
+   * exported file is already in set order, even if it has filler words to protect a resource's
+   * name.
    */
   private List<String> setOrder(Draft draft) {
     if (type != Type.COLOCATION) {
@@ -169,7 +170,7 @@ public record AddConstraint(
     return !withoutFillers(subjects).equals(subjects);
   }
 
-  /** Whether the rule has quotes. Only a file reads them as a part of a value. */
+  /** Whether the rule has quotes, which are part of a value in a file but not in a shell. */
   public boolean hasQuotedValue() {
     return rule.filter(NodeRule::hasQuotes).isPresent();
   }
@@ -234,7 +235,7 @@ public record AddConstraint(
         .list();
   }
 
-  /** The subjects as words, with filler words for a chain or a resource named like a filler. */
+  /** The subjects, joined by "with" or "then" for a chain or if a name would be misread. */
   private List<String> subjectWords() {
     if (!needsFillers() && !(chain && type == Type.COLOCATION && subjects.size() > 2)) {
       return subjects;

@@ -81,7 +81,10 @@ final class AddressRules {
         .filter(_ -> hasMask && value.matches("(\\d+\\.){3}\\d+[:,; ].*"));
   }
 
-  /** Whether a parameter refuses a network. Known only for resource-agents and fence-agents. */
+  /**
+   * Whether the parameter takes no prefix length such as {@code /24}. That is known only for the
+   * agents of the packages resource-agents and fence-agents.
+   */
   private static boolean takesNoNetwork(AgentDefaults resource, String name) {
     return (resource.agent().isFenceDevice() || resource.agent().provider().equals("heartbeat"))
         && !List.of("portblock", "ipsec").contains(resource.agent().type())

@@ -21,7 +21,8 @@ public interface ConfigurationEdit extends Action<CibVersion> {
   List<String> words();
 
   /**
-   * The ids of the objects that this edit defines. An {@link FileAddition} replaces existing ones.
+   * The ids of the objects that this edit defines. {@link FileAddition} replaces existing objects
+   * that have these ids.
    */
   default Set<String> creates() {
     return Set.of();

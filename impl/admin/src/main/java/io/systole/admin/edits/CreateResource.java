@@ -76,7 +76,7 @@ public record CreateResource(
     } else {
       draft.put(Draft.RESOURCES, primitive);
     }
-    // Exported commands have --bare, and must rebuild their configuration when run in a shell.
+    // Skip this for --bare: exported commands use it, and must also succeed in a shell.
     if (!unchecked && !flags.contains(Flag.BARE)) {
       UniqueParameters.check(draft, advice.orElseThrow(), settings.parameters().keySet());
     }
@@ -127,7 +127,10 @@ public record CreateResource(
     return primitive;
   }
 
-  /** Gives the advised monitor the role Unpromoted if the user's has it, or both would run. */
+  /**
+   * Gives the agent's advised monitor the role Unpromoted if the user has given a monitor for that
+   * role. Otherwise the user's monitor would run beside the advised one, and not replace it.
+   */
   private Element withGivenRole(Element advised) {
     Element monitor = advised.children().getFirst();
     Element unpromoted = monitor.with("role", "Unpromoted");

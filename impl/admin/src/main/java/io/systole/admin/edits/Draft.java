@@ -67,8 +67,9 @@ public final class Draft {
   }
 
   /**
-   * A draft in which a file of commands builds a whole configuration. It begins with only the nodes
-   * of a CIB, without attributes. The file may name nodes and agents that do not exist here.
+   * A draft for building a whole configuration from a file of commands. It starts empty, except for
+   * the nodes of {@code cib} without their attributes. The commands may name nodes and agents that
+   * do not exist here.
    */
   public static Draft forReplay(Element cib, Optional<AgentCatalog> agents) {
     Element nodes =
@@ -104,7 +105,6 @@ public final class Draft {
     return draft;
   }
 
-  /** The CIB with all edits. */
   public Element cib() {
     Map<String, Element> all = new LinkedHashMap<>();
     configuration().children().forEach(section -> all.put(section.name(), section));
@@ -120,7 +120,10 @@ public final class Draft {
         cib.children().stream().map(part -> part.is("configuration") ? edited : part).toList());
   }
 
-  /** Runs edits and returns the last object written. Their new objects are then removed again. */
+  /**
+   * Runs edits as a trial, and returns the last object that they have written. Objects that they
+   * have added to {@code section} are removed again.
+   */
   public Element tryOut(String section, List<ConfigurationEdit> edits) throws AdminException {
     int before = section(section).size();
     lastPut = Element.of(section);
@@ -279,7 +282,6 @@ public final class Draft {
     return owners.containsKey(id);
   }
 
-  /** Checks the id of a new object. */
   String newId(String id) throws AdminException {
     if (!ID.matcher(id).matches()) {
       throw AdminException.usage(

@@ -34,7 +34,7 @@ public final class FileAddition {
         edits.stream().flatMap(edit -> edit.creates().stream()).collect(toImmutableSet());
   }
 
-  /** The draft for the file's edits: the configuration without the objects that they define. */
+  /** A draft of the present configuration without the objects that the file defines anew. */
   public Draft draft(AgentCatalog agents) {
     Draft draft = Draft.replayingOn(cib, Optional.of(agents));
     for (Element resource : draft.objects(Draft.RESOURCES)) {

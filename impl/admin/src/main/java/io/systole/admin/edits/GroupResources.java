@@ -41,7 +41,10 @@ public record GroupResources(GroupPosition position, ImmutableList<String> ids)
     PermissionUpdater.follow(draft, Map.of(), ids);
   }
 
-  /** A primitive with the settings of its old containers that its new ones lack. */
+  /**
+   * The primitive at the end of {@code path}, with the settings that it has inherited from its old
+   * containers, unless its new containers set them.
+   */
   private Element leaving(Draft draft, List<Element> path) throws AdminException {
     List<Element> next = draft.path(position.group());
     ResourceReferences.notePatterns(

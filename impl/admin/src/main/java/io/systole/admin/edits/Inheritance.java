@@ -26,9 +26,10 @@ final class Inheritance {
   private Inheritance() {}
 
   /**
-   * The member with a container's values added, at a lower priority than its own values.
+   * The member with the values that it has inherited from {@code container}, at a lower priority
+   * than its own values.
    *
-   * @param next the containers that the member enters; their settings count instead
+   * @param next the member's new containers; values that they set are not copied
    */
   static Element handDown(Draft draft, Element container, Element member, List<Element> next)
       throws AdminException {
@@ -71,7 +72,7 @@ final class Inheritance {
     return result;
   }
 
-  /** A new set with the rule of the original, and with a score below all others. */
+  /** Gives {@code set} the rule of {@code original}, and a score below all {@code others}. */
   private static Element lowest(Draft draft, Element set, Element original, List<Element> others) {
     long score = others.stream().mapToLong(AttributeSets::score).min().orElse(0) - 1;
     return set.with("score", Long.toString(score))

@@ -16,7 +16,10 @@ public final class ManualLocations {
     return location.is("rsc_location") && location.id().startsWith("cli-");
   }
 
-  /** Adds a move or ban, replacing earlier ones, and returns its id. A move ends its node's ban. */
+  /**
+   * Adds the constraint of a move or ban, and returns its id. It replaces an earlier ban from the
+   * same node. A move also replaces an earlier move.
+   */
   public static String put(Draft draft, Element location, String node) {
     List<Element> earlier =
         of(draft, location.attribute("rsc", "")).stream()
@@ -47,7 +50,7 @@ public final class ManualLocations {
     return all.stream().map(Element::id).toList();
   }
 
-  /** Renames moves and bans that now name another resource, so {@code crm_resource} finds them. */
+  /** Updates the resource id in the ids of moves and bans, so {@code crm_resource} finds them. */
   static void follow(Draft draft, String from, String to) {
     for (Element location : of(draft, to)) {
       String ban = BAN + from + "-on-";

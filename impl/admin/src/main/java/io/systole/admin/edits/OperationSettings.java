@@ -70,7 +70,6 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
     return new OperationSettings(words.getFirst(), Pairs.parse(words.subList(1, words.size())));
   }
 
-  /** The settings of an {@code <op>}. */
   public static OperationSettings of(Element op) {
     return new OperationSettings(
         op.attribute("name", ""),
@@ -112,7 +111,7 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
     EnumeratedValues.check(own);
   }
 
-  /** Changes the primitive's matching operation, or adds this operation if none matches. */
+  /** Applies these settings to the primitive's {@code <op>} of this name and role, or adds one. */
   Element setIn(Draft draft, Element primitive) throws AdminException {
     Optional<Element> meant = meant(primitive);
     if (meant.isEmpty()) {

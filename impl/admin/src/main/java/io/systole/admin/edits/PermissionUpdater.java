@@ -45,7 +45,8 @@ final class PermissionUpdater {
   }
 
   /**
-   * Adds a permission for each element that its former permission no longer covers.
+   * After an edit, adds a permission by id for each element that a role's permissions no longer
+   * cover as before.
    *
    * @param renamed the new id for each old id
    * @param joined the resources that were put into a group. They take on the group's permissions,
@@ -92,8 +93,8 @@ final class PermissionUpdater {
   }
 
   /**
-   * Adapts the permissions to an edit. Fails if a user's right to a part of a resource would still
-   * change, or if a user could read a value that was hidden.
+   * Adapts the permissions so that an edit changes nobody's rights. Fails if a user's right to a
+   * part of a resource would change even so, or if a user could read a value that was hidden.
    */
   static void keep(Draft draft, Map<String, String> renamed) throws AdminException {
     follow(draft, renamed, List.of());
@@ -119,7 +120,7 @@ final class PermissionUpdater {
     }
   }
 
-  /** Whether some user may not read a value of this part of the original CIB. */
+  /** Whether the access lists before the edit hide a value in {@code part} from some user. */
   static boolean hideFromSomebody(Draft draft, Element part) throws AdminException {
     Set<String> ids =
         part.descendants()
@@ -132,8 +133,8 @@ final class PermissionUpdater {
   }
 
   /**
-   * For each part of the resources, outermost first: the kind of the permission that reaches it, or
-   * the empty string.
+   * The role's permission for each element of the resources, by id and outermost first: "read",
+   * "write", "deny", or the empty string if no permission covers the element.
    */
   private static Map<String, String> kinds(Element cib, Element role) {
     Map<String, String> kinds = new LinkedHashMap<>();
@@ -150,7 +151,10 @@ final class PermissionUpdater {
     return kinds;
   }
 
-  /** The hidden pairs if {@code denied}, else the visible ones. Resource options are skipped. */
+  /**
+   * The name-value pairs that a user may not read if {@code denied}, else the readable ones.
+   * Resource options are skipped.
+   */
   private static Set<Element> values(List<AccessTree> parts, boolean denied) {
     return parts.stream()
         .filter(part -> part.element().is(NvPair.TAG) && (part.access() == Access.DENIED) == denied)

@@ -43,7 +43,7 @@ final class ResourceReferences {
     ManualLocations.follow(draft, from, to);
   }
 
-  /** Makes only the constraints name another id. */
+  /** Replaces the id {@code from} by {@code to} in constraints, but not in other sections. */
   static void redirectConstraints(Draft draft, String from, String to) {
     rename(draft, Draft.CONSTRAINTS, from, to);
     ManualLocations.follow(draft, from, to);
@@ -112,8 +112,8 @@ final class ResourceReferences {
   }
 
   /**
-   * Members that leave a container get copies of its tickets and bans. They lose its other
-   * constraints.
+   * Copies a container's ticket constraints and bans for the members that leave it. The container's
+   * other constraints no longer apply to these members.
    */
   static void leave(Draft draft, String container, List<Element> members) {
     for (Element constraint : draft.objects(Draft.CONSTRAINTS)) {

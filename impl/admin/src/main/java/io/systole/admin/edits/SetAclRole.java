@@ -30,7 +30,7 @@ public record SetAclRole(String id, ImmutableList<String> permissions)
   private static final String BY_ID = "id:";
   private static final Pattern PERMISSION = Pattern.compile("(?is)(read|write|deny)=((?:/|id:).*)");
 
-  /** The edit that best reproduces a role. A permission for an element type becomes an XPath. */
+  /** The edit that best reproduces an ACL role. An {@code object-type} is turned into an XPath. */
   public static SetAclRole of(Element role) {
     return new SetAclRole(
         role.id(), role.children().stream().map(SetAclRole::text).collect(toImmutableList()));

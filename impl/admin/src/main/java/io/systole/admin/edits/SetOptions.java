@@ -23,7 +23,6 @@ import java.util.Set;
 public record SetOptions(Scope scope, ImmutableMap<String, String> values, boolean force)
     implements ConfigurationEdit {
 
-  /** The three sections with options. */
   public enum Scope {
     CLUSTER("crm_config", OptionScope.CLUSTER, "cib-bootstrap-options", ""),
     RESOURCE_DEFAULTS(

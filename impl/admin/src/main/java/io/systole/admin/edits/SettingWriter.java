@@ -35,9 +35,7 @@ public final class SettingWriter {
   private final AttributeSets sets;
   private Element owner;
 
-  /**
-   * @param home the id of a new set
-   */
+  /** A writer that uses the id {@code home} if it has to create an attribute set. */
   SettingWriter(Draft draft, Element owner, SetKind kind, String home) {
     this.draft = draft;
     this.owner = owner;
@@ -156,7 +154,7 @@ public final class SettingWriter {
     return owner;
   }
 
-  /** The names to write for an option: the spellings already in use, old or new, if any. */
+  /** The names, old or new, under which an option is already set; else just {@code name}. */
   private List<String> spellings(String name) {
     OptionScope scope =
         kind == SetKind.CLUSTER_OPTIONS ? OptionScope.CLUSTER : OptionScope.RESOURCE;
@@ -171,7 +169,7 @@ public final class SettingWriter {
 
   private void set(String name, String value) throws AdminException {
     Optional<Element> winner = winner(name);
-    // Sets of cluster options other than the standard set belong to agents.
+    // Add a cluster option only to the standard set, since other sets belong to agents.
     Optional<Element> place =
         winner
             .filter(set -> isWritable(set, name))
@@ -228,7 +226,7 @@ public final class SettingWriter {
             .anyMatch(one -> one.is("rsc_expression") || one.is("op_expression"));
   }
 
-  /** A new set with a distinct score, since Pacemaker's releases break ties in different ways. */
+  /** A new attribute set. Its score avoids a tie, which Pacemaker's releases break differently. */
   private Element newSet(Optional<Element> winner) {
     Optional<Long> score =
         winner
@@ -253,8 +251,8 @@ public final class SettingWriter {
   }
 
   /**
-   * Removes a setting, except from sets with a rule and from the template. {@link SharedParts}
-   * keeps the value for other users of a set.
+   * Removes a setting from the element's own sets that have no rule. If others use such a set too,
+   * {@link SharedParts} keeps the value for them.
    */
   private void remove(String name) throws AdminException {
     List<Element> children = new ArrayList<>();

@@ -22,7 +22,10 @@ public record TemporaryStop(Instant end) {
 
   private static final String PREFIX = TemporaryChanges.PREFIX;
 
-  /** The id of the set that {@link #standby} adds. No id of a resource begins with a hyphen. */
+  /**
+   * The id of the set that {@link #standby} adds. The hyphen keeps it apart from the ids that are
+   * made from a resource's id, which cannot begin with one.
+   */
   public static final String STANDBY = PREFIX + "-standby";
 
   /** Bans a resource from one node or from all. Banning a cloned resource bans its whole clone. */
@@ -70,7 +73,7 @@ public record TemporaryStop(Instant end) {
       content.add(draft.resource(id).plus(draft.withFreeIds(stopped(id, List.of()))));
     }
     for (Element container : around.subList(1, around.size())) {
-      // An id-ref, unlike a copy, keeps the permissions of the inherited values.
+      // Refer to the container's sets: copies would escape the access lists.
       Stream<Element> sets =
           container.children().stream()
               .filter(one -> !CibFragments.isResource(one))
@@ -116,7 +119,7 @@ public record TemporaryStop(Instant end) {
     return lifted;
   }
 
-  /** Undoes {@link #setAside} if {@code top} is the copy it made, and returns the copy's id. */
+  /** If {@link #setAside} made {@code top}, moves its members back and returns its id. */
   private static Optional<String> regroup(Draft draft, Element top) {
     Element undone = TemporaryChanges.undone(draft.cib(), top.id()::equals);
     if (undone.equals(draft.cib())) {

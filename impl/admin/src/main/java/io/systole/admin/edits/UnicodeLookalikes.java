@@ -19,7 +19,10 @@ public final class UnicodeLookalikes {
   private static final String DASH = "[\\p{Pd}\\u2212&&[^-]]";
   private static final Pattern ANY = Pattern.compile(INVISIBLE + "|" + QUOTE + "|" + DASH);
 
-  /** Lookalikes in a value. Quotes and dashes pass in a sentence, not in a name, path or option. */
+  /**
+   * Finds lookalikes in a value. Typographic quotes and dashes are allowed inside a sentence, but
+   * not in a name, a path or an option.
+   */
   private static final Pattern IN_VALUE =
       Pattern.compile(
           INVISIBLE

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Estimates how long each service is down during a sequence of simulated steps. */
 public final class Downtimes {
-  /** The most steps before a service's return that are searched for unmeasured steps. */
+  /** The most steps to follow back from the end of an outage, in search of unmeasured steps. */
   private static final int MAX_CHAIN = 200;
 
   private static final int MAX_UNMEASURED = 8;
@@ -58,7 +58,10 @@ public final class Downtimes {
         last(service).filter(end -> end.toMillis() >= begin).map(end -> estimate(begin, end)));
   }
 
-  /** The step that restores a service: a clone's first instance, or a group's last member. */
+  /**
+   * The start or promotion after which a service works again. A clone works with its first started
+   * instance, a group only with its last member.
+   */
   private Optional<Timed> last(Resource service) {
     Comparator<Timed> order = Comparator.comparingLong(Timed::toMillis);
     Resource content = service.isBundle() ? service.content() : service;

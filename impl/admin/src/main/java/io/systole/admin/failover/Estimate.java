@@ -24,7 +24,7 @@ public record Estimate(
   /** Times in the status are whole seconds, and short steps vary with the load. */
   private static final long TOLERANCE_MILLIS = 2_000;
 
-  /** The remaining outage after the fencing has run for some time; empty if it is overdue. */
+  /** The outage left after {@code elapsed} of fencing; empty if the fencing is overdue. */
   public Optional<Estimate> afterFencingFor(Duration elapsed) {
     long done = Math.clamp(elapsed.toMillis(), 0, fencingMillis);
     return fencingMillis > 0 && isOverdue(elapsed.toMillis(), fencingMillis)

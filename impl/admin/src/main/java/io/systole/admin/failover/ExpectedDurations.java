@@ -44,7 +44,7 @@ public final class ExpectedDurations implements Playthrough.Conditions {
     this(cluster, List.of());
   }
 
-  /** Creates conditions in which the running operations take only their remaining time. */
+  /** Simulates each operation in {@code running} with only the time that it still needs. */
   public ExpectedDurations(ClusterState cluster, List<RunningOperation> running) {
     this.cluster = cluster;
     equipment = Suppliers.memoize(() -> new FencingEquipment(cluster));

@@ -56,7 +56,7 @@ public final class FencingEquipment {
     return means(cluster, name, broken).isPresent() || watchdogWait(cluster, name).isPresent();
   }
 
-  /** The devices with which the online nodes would fence a node. */
+  /** The devices that the online nodes would use to fence a node, avoiding {@code broken} ones. */
   public Optional<ExpectedFenceDevices> means(
       ClusterState cluster, String name, Set<String> broken) {
     return Optional.of(name)

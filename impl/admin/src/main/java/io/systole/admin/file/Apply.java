@@ -47,7 +47,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
   }
 
   /**
-   * The result.
+   * The result of applying a file.
    *
    * @param foreignNodes cluster nodes of the file that this cluster lacks; they are left out
    */
@@ -108,8 +108,9 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
   }
 
   /**
-   * Refuses a second automatic revert until the first change is healthy. The second revert would
-   * restore the present configuration, so that configuration must be known to work.
+   * Refuses a change with an automatic revert while the services have not recovered from an earlier
+   * such change. The new revert would restore the present configuration, so that configuration must
+   * be known to work.
    */
   private static void requireRecoveryFromLastChange(Element cib) throws AdminException {
     List<String> guarded =
@@ -130,7 +131,10 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     }
   }
 
-  /** Guards the working services, except those that the file deletes or stops on purpose. */
+  /**
+   * The revert that happens if a service that works now is down at the deadline. Services that the
+   * file deletes or stops on purpose do not count.
+   */
   private static PendingRevert pendingRevert(Element before, Element after, Duration time) {
     ClusterState now = Services.present(before);
     Map<String, Boolean> working = Services.working(now);
@@ -142,7 +146,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     ClusterState then = Services.present(after);
     Set<String> wantedThen = Services.working(then).keySet();
     long deadline = now.now() + time.toSeconds();
-    // The cluster recognises a new pending revert only by its values.
+    // The cluster notices a new pending revert only if it differs, so shift an equal deadline.
     boolean taken = PendingRevert.of(before).filter(old -> old.deadline() == deadline).isPresent();
     // Services are matched by their primitives, since the file may put these into a new group.
     return new PendingRevert(

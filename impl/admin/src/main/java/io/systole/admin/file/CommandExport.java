@@ -89,7 +89,10 @@ public final class CommandExport {
     }
   }
 
-  /** Whether no word can be misread, as an empty word or a name with a leading minus would. */
+  /**
+   * Whether no word of the edit's command line can be misread, as an empty word or a name with a
+   * leading minus would be.
+   */
   private static boolean isPlain(ConfigurationEdit edit) {
     return edit.words().stream()
         .noneMatch(word -> word.isEmpty() || word.matches("(?s)-[^-].*|=.*|\".*"));
@@ -167,7 +170,10 @@ public final class CommandExport {
     return List.copyOf(edits);
   }
 
-  /** A shell would read a colocation with fillers as a chain, and drop the quotes of a value. */
+  /**
+   * The edit that adds a constraint. Fails if its command would mean something else in a shell:
+   * there, filler words make a colocation a chain, and a value loses its quotes.
+   */
   private static AddConstraint constraint(Element object) throws AdminException {
     AddConstraint edit = AddConstraint.of(object);
     if (edit.hasQuotedValue()

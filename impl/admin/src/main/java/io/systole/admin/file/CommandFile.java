@@ -65,7 +65,7 @@ public final class CommandFile {
   private int at;
   private int number = 1;
 
-  /** The line of the last comment that has ended a command. */
+  /** The line number of the last {@code #} comment that followed words of a command. */
   private int cutAt;
 
   /** The first line of the first quotation that spans lines, or 0. */
@@ -114,7 +114,7 @@ public final class CommandFile {
     }
   }
 
-  /** Detects wrongly continued lines. No command begins with an option or a setting. */
+  /** Fails on a stray or missing backslash, such as a command that begins with an option. */
   private void checkStart(String word, boolean atMargin, int place) throws AdminException {
     if (atMargin
         && word.equals("systole")

@@ -27,10 +27,9 @@ import java.util.Set;
 @FunctionalInterface
 public interface WantedConfiguration {
 
-  /** The wanted CIB. A file of commands builds it on the target's nodes and schema. */
+  /** The CIB that the file describes. Commands start from the target's nodes and schema. */
   Element on(Target target) throws AdminException;
 
-  /** Parses one command line into an edit. */
   @FunctionalInterface
   interface Parser {
     ConfigurationEdit edit(List<String> words) throws AdminException;

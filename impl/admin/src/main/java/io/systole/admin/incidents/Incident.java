@@ -38,18 +38,18 @@ public record Incident(
     ImmutableList<Source> plans,
     Optional<Timeline.Event> change) {
 
-  /** The action of a phase in which no fencing and no operation of the incident ran. */
+  /** The {@code action} of a phase in which no fencing or operation of the incident ran. */
   public static final String WAIT = "wait";
 
-  /** Replaces the action {@code wait} in an outage whose end is unknown. */
+  /** Used in place of {@code WAIT} for the phases of an outage whose end is unknown. */
   public static final String UNKNOWN = "unknown";
 
   public static final String FENCE = "fence";
 
-  /** The share of an outage in which only the operations of other services ran. */
+  /** Labels the time of an outage in which only the operations of other services ran. */
   public static final String OTHER_SERVICES = "other services";
 
-  /** The action of the phase before the cluster noticed the failure. */
+  /** The {@code action} of the phase between a failure and its detection. */
   public static final String DETECTION = "detection";
 
   /**
@@ -149,9 +149,9 @@ public record Incident(
   }
 
   /**
-   * A part of an outage.
+   * How much of an outage was spent on one kind of phase, such as fencing or starting.
    *
-   * @param action the action of the phases in this part, or {@link #OTHER_SERVICES}
+   * @param action the {@code action} of those phases, or {@link #OTHER_SERVICES}
    */
   public record Share(String action, long millis) {}
 

@@ -60,10 +60,10 @@ final class IncidentFinder {
   private final PrecedingChanges changes;
   private final boolean lacksJournals;
 
-  /** The decisions that have steps, by the time of their plan and their family. */
+  /** The DC's decisions that have steps. The key is the plan's time and the resource family. */
   private final Multimap<List<Object>, ClusterEvent.Decided> acting = ArrayListMultimap.create();
 
-  /** The incident of the last loss of all nodes. {@code seen} has the nodes seen since then. */
+  /** The incident in which all nodes were last lost. {@code seen} lists the nodes back since. */
   private Optional<IncidentDraft> totalLoss = Optional.empty();
 
   private final Set<String> seen = new HashSet<>();
@@ -150,7 +150,10 @@ final class IncidentFinder {
     }
   }
 
-  /** The last events before a loss of power may be missing, so open outages have no known end. */
+  /**
+   * Begins an incident for the loss of all nodes. The last events before a loss of power may be
+   * missing, so the outages that were still open get no known end.
+   */
   private void allLost(Event event, ClusterEvent.AllNodesLost lost) {
     for (Downtime one : down.values()) {
       one.doubted = true;
@@ -166,12 +169,15 @@ final class IncidentFinder {
     down.values().forEach(one -> one.unobserved = true);
   }
 
-  /** If journals are missing, a restarted node may lack the results that ended an outage. */
+  /**
+   * Handles a node's start. If the journals have gaps, the results that ended an open outage may be
+   * missing, so the end of such an outage counts as uncertain.
+   */
   private void started(Event event, String node) {
     if (lacksJournals) {
       down.values().stream().filter(one -> !one.unobserved).forEach(one -> one.doubted = true);
     }
-    // A quick reboot changes no view, and a node that was never seen has not left a view.
+    // A lost node that never left a view (a quick reboot, or never seen) returns by starting.
     if (!absent.contains(node) && ofNode.containsKey(node)) {
       returned(event, node);
     }
@@ -353,7 +359,10 @@ final class IncidentFinder {
     }
   }
 
-  /** Records the outages of a stop. The resources of a hung guest may have failed earlier. */
+  /**
+   * Records the outages that a stop operation begins. If the stop takes down other resources, as on
+   * a hung guest, their outage counts from the failed monitor that began the incident.
+   */
   private void stopped(IncidentDraft draft, Event event, OperationEnded operation) {
     Event first = draft.events.getFirst();
     boolean silent =
@@ -440,7 +449,7 @@ final class IncidentFinder {
     return find(down, service).map(Downtime::incident);
   }
 
-  /** The incident of another service of the family, whose recovery may cause this decision. */
+  /** The incident of a service that is down, and that the same plan handles in the same family. */
   private Optional<IncidentDraft> ofFamily(Event event, ClusterEvent.Decided decided) {
     return decided.basis().filter(_ -> !down.isEmpty()).stream()
         .flatMap(basis -> acting.get(List.of(event.time(), basis.family())).stream())

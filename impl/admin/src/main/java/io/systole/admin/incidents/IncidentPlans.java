@@ -22,7 +22,7 @@ final class IncidentPlans {
   /** The longest time between a plan and the events of its decisions. */
   private static final long DELAY_MILLIS = 5000;
 
-  /** The limit both for the decisions looked up (newest first) and for the plans per node. */
+  /** The most decisions whose plans are looked up, and the most plans listed per node. */
   private static final int MAX_PLANS = 2000;
 
   private IncidentPlans() {}

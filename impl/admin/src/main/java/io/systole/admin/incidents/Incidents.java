@@ -19,7 +19,7 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
 
   public static Incidents read(Session session, Selection selection) throws AdminException {
     Incidents found = of(Timeline.read(session, selection), present(session));
-    // These nodes have just answered, because the decisions came from their journals.
+    // Ask only the nodes that recorded the decisions. They have just sent their journals.
     List<String> nodes = IncidentPlans.nodes(found.incidents);
     if (nodes.isEmpty()) {
       return found;

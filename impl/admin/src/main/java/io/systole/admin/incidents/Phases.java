@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The phases of an incident, and the times between them. */
+/** Collects the phases of an incident, and fills the gaps between them. */
 final class Phases {
 
   private final List<Phase> all = new ArrayList<>();

@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The resources that a plan has stopped outside an incident. If a failure prevents their restart,
- * their outage counts from that stop.
+ * Tracks resources that were stopped as planned, outside any incident. If a failure then prevents
+ * their restart, their outage counts from the planned stop.
  */
 final class PlannedStops {
 
   private final Map<String, Event> byId;
 
-  /** Pairs of a plan's time and a service that the plan starts or promotes. */
+  /** The services that a plan starts or promotes, each as a list of plan time and service. */
   private final Set<List<Object>> returning = new HashSet<>();
 
   private final Map<Interruption, Event> stops = new LinkedHashMap<>();
@@ -57,7 +57,7 @@ final class PlannedStops {
     }
   }
 
-  /** Forgets the stops without a known decision. They may have been wanted until this change. */
+  /** Forgets the stops of unknown cause, since the old configuration may have wanted them. */
   void configurationChanged() {
     stops.values().removeIf(stop -> stop.cause().isEmpty());
   }
@@ -67,8 +67,8 @@ final class PlannedStops {
   }
 
   /**
-   * Removes and returns the stops that an operation of an incident concerns, the oldest first: the
-   * stops of the operation's service, and after a failure those of its whole family.
+   * Removes and returns the planned stops that belong to an operation's incident, the oldest first.
+   * These are the stops of its service, or of its whole family if the operation has failed.
    */
   List<Stop> take(Event event, OperationEnded operation) {
     List<Stop> taken = new ArrayList<>();

@@ -29,8 +29,9 @@ final class PrecedingChanges {
   }
 
   /**
-   * The change that caused a failed operation, or else the resource's last change unless an earlier
-   * incident names that change. Call this method for the oldest incident first.
+   * The configuration change that caused a failed operation. If none did, the last change of the
+   * failed resource, unless that was already returned. Call this method for the oldest incident
+   * first.
    *
    * @param first the event with which an incident began
    */

@@ -30,7 +30,7 @@ final class Tolerances {
     return List.of(one.resource(), one.node(), one.operation(), one.intervalMillis());
   }
 
-  /** The time since the first failure in this failure's series; 0 for the first failure. */
+  /** The time since the first of the tolerated failures directly before this one; else 0. */
   long millisBefore(Event event, OperationEnded failure) {
     Instant first = event.time();
     long tookMillis = failure.result().tookMillis();

@@ -9,7 +9,6 @@ public final class RecordJson {
 
   private RecordJson() {}
 
-  /** The JSON text, on one line. */
   public static String of(Record value) {
     return CanonicalJson.json(value, RecordJson::written);
   }

@@ -33,7 +33,7 @@ public record AclList(boolean enabled, ImmutableList<Entry> entries) {
    */
   public record Entry(Kind kind, String id, String name, ImmutableList<String> grants) {}
 
-  /** Reads the lists. For a restricted caller they are enabled, even if the option is hidden. */
+  /** Reads the access lists. If they restrict the caller, they are reported as enabled. */
   public static AclList of(CibAccess access) throws AdminException {
     return of(access.query(""), access.askIfRestricted(new CibQuestion.Extent()).isPresent());
   }

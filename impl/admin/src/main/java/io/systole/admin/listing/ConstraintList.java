@@ -83,7 +83,10 @@ public record ConstraintList(ImmutableList<Constraint> constraints) {
     return new ConstraintList(found.build());
   }
 
-  /** Dependents first: a set depends on the next set, but a member on the previous member. */
+  /**
+   * The resources of a colocation's sets, each before the one that it depends on. In the CIB a set
+   * depends on the next set, but a member of a set on the previous member.
+   */
   private static ImmutableList<String> dependentsFirst(Element colocation) {
     return colocation.children("resource_set").stream()
         .flatMap(set ->

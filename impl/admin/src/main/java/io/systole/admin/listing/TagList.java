@@ -9,7 +9,6 @@ import io.systole.xml.Element;
 /** The tags of a configuration. */
 public record TagList(ImmutableList<Tag> tags) {
 
-  /** One tag, with the ids of its members. */
   public record Tag(String id, ImmutableList<String> members) {}
 
   public static TagList of(Element cib) {

@@ -43,7 +43,7 @@ final class Availability {
     down.keySet().retainAll(running.keySet());
   }
 
-  /** Stops counting time, because the state of the cluster is unknown from {@code now} on. */
+  /** Stops counting uptime and downtime, as the cluster's state is unknown from {@code now} on. */
   synchronized void blind(double now) {
     count(now);
     working = ImmutableSortedMap.of();

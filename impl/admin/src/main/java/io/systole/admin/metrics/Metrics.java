@@ -7,7 +7,6 @@ import java.util.stream.Collectors;
 /** Samples, sorted by name and labels. A name that ends in {@code _total} is a counter. */
 public record Metrics(ImmutableList<Sample> samples) {
 
-  /** One value of a metric. */
   public record Sample(String name, ImmutableSortedMap<String, String> labels, double value) {
 
     String labelText() {

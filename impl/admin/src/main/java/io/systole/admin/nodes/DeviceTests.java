@@ -77,12 +77,10 @@ public final class DeviceTests {
     return ImmutableSortedMap.copyOf(working);
   }
 
-  /** The pairs of node and device whose test has failed. */
   public ImmutableSortedSet<Use> broken() {
     return ImmutableSortedSet.copyOf(broken);
   }
 
-  /** The fencing levels of the target. */
   public ImmutableList<FencingLevel> levels() {
     return levels;
   }

@@ -63,7 +63,7 @@ public record Drain(Session session, String node, Duration limit) {
         services.moves(), Stream.concat(loss.stream(), services.obstacles().stream()).toList());
   }
 
-  /** The consequences for all services of the CIB, without names that the user may not read. */
+  /** How a drain of the node would affect the services. Hidden names are masked. */
   public static Outlook ofServices(CibView view, String node) throws AdminException {
     Visibility visibility = view.visibility();
     String _ = CibFragments.knownNode(visibility.seen(), node);
@@ -164,7 +164,7 @@ public record Drain(Session session, String node, Duration limit) {
     }
   }
 
-  /** The services of which the preview stops or demotes a part. These may stop working. */
+  /** The services that the planned steps stop or demote, even in part. Their loss is expected. */
   private static Set<String> ending(Target target) throws AdminException {
     PlanPreview plan = target.plan();
     Set<String> primitives =

@@ -53,8 +53,9 @@ public final class NodeActions {
   }
 
   /**
-   * A standby that ends with the session; only one node has it at a time. It replaces a permanent
-   * standby, which an interrupted update by an older version leaves behind.
+   * Puts a node in standby until the session ends, and ends such a standby of any other node. It
+   * also clears the node's permanent standby, which an interrupted update by an older version
+   * leaves behind.
    */
   public static Action<String> holdInStandby(String node) {
     return target -> {
@@ -90,7 +91,7 @@ public final class NodeActions {
     return TemporaryChanges.undone(cib, TemporaryStop.STANDBY::equals);
   }
 
-  /** For previews only: simulates that the node requests its shutdown. */
+  /** An action that can only be previewed: it simulates that the node requests its shutdown. */
   public static Action<String> asIfStopping(String node) {
     return target -> {
       String name = CibFragments.knownNode(target.cib(), node);

@@ -68,7 +68,7 @@ public final class NodeFencing {
           "the cluster does not check that "
               + node
               + " is off. If it still runs, its services run twice, which can destroy their data");
-      // The preview omits the recovery of these resources, because it is planned already.
+      // Name these resources in a note: the preview omits their recovery, as already planned.
       List<String> held = known.running().stream().map(Resource::configId).distinct().toList();
       target.concerns(held);
       if (!held.isEmpty()) {
@@ -82,7 +82,10 @@ public final class NodeFencing {
     };
   }
 
-  /** Whether quorum survives the fencing; empty off a cluster node or for an offline target. */
+  /**
+   * Whether the other nodes keep quorum after the fencing. Empty if the target is offline, or if
+   * this session is not on a cluster node that uses its own CIB.
+   */
   private static Optional<Boolean> keepsQuorum(Target target, String node) throws AdminException {
     Session session = target.session();
     if (!session.isNode()

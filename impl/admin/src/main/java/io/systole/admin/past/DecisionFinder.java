@@ -35,7 +35,7 @@ final class DecisionFinder {
   private static final int MAX_STEPS = 20;
   private static final int MAX_DEPARTURES = 3;
 
-  /** After a longer pause, a plan counts as a new decision, even with the same goal. */
+  /** Two plans with the same goal count as separate decisions if they are further apart. */
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(30);
 
   private final PastSnapshot past;
@@ -80,9 +80,9 @@ final class DecisionFinder {
   }
 
   /**
-   * Counts the newest plans that carry out one change. After its fencing or stop, a move is planned
-   * again as a mere start, and that plan no longer shows the reason for the move. A restart or a
-   * fencing has its reason in each plan.
+   * Counts the newest plans that together carry out one decision, such as a move. After the fencing
+   * or stop, a move is planned again as a mere start, so only its first plan shows the reason. A
+   * restart or a fencing has its reason in each plan.
    *
    * @param plans at least one plan, the newest first, with only the decisions on one subject
    */
@@ -114,7 +114,7 @@ final class DecisionFinder {
         .list(new SnapshotQuery(millis, false, Optional.of(subject), order, limit));
   }
 
-  /** Explains the first plan of the change, or the next plan if that file is damaged. */
+  /** Explains the first plan of the newest decision, or a later one if that file is damaged. */
   private Optional<PastReasons.Decision> decision(List<SnapshotEntry> plans) throws AdminException {
     if (plans.isEmpty()) {
       return Optional.empty();
@@ -153,7 +153,7 @@ final class DecisionFinder {
     return new PastReasons.Decision(withFencings(kept, snapshot), departure.build(), reasons);
   }
 
-  /** The plan with the subject's decisions and all fencings, which often cause other steps. */
+  /** A plan reduced to its steps for the subject and its fencings, which often cause those. */
   private Source withFencings(SnapshotEntry kept, Snapshot snapshot) {
     ImmutableList<Snapshot.Decision> shown =
         snapshot.summary().decisions().stream()

@@ -6,7 +6,7 @@ import io.systole.admin.timeline.Timeline;
 import java.time.Instant;
 
 /**
- * The basis of an answer about an earlier time.
+ * The stored data from which a question about an earlier time was answered.
  *
  * @param at the time that was asked for
  * @param source the last plan or state up to that time

@@ -117,7 +117,7 @@ public final class PastSnapshot {
     return snapshot;
   }
 
-  /** The basis of the answer, with the gaps of all queries so far and the given notes. */
+  /** Describes this snapshot for an answer, with all gaps so far and the notes {@code more}. */
   Moment moment(List<String> more) throws AdminException {
     ImmutableList.Builder<String> all = ImmutableList.<String>builder().addAll(notes);
     String dc = kept.summary().dc();

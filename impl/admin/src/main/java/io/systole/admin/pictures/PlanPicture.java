@@ -40,7 +40,7 @@ public final class PlanPicture {
       String key, String heading, String remark, Tone tone, List<Integer> after) {}
 
   /**
-   * A plan without a layout.
+   * The operations of a plan and their orderings, before they are placed in a picture.
    *
    * @param blocked the number of steps that the cluster cannot take
    */

@@ -27,7 +27,6 @@ final class Svg {
 
   private Svg() {}
 
-  /** The font of each kind of text. */
   enum Font {
     TITLE(17, true, "#1c2128"),
     NAME(13, true, "#1c2128"),

@@ -66,7 +66,6 @@ public record TimeChart(String title, String subtitle, String axis, List<Bar> ba
       return new Bar(label, fromMillis, OptionalLong.of(toMillis), tone);
     }
 
-    /** A span that has not ended. */
     public static Bar open(String label, long fromMillis, Tone tone) {
       return new Bar(label, fromMillis, OptionalLong.empty(), tone);
     }

@@ -30,12 +30,12 @@ import java.util.stream.Stream;
  */
 public record Fencing(String node, String action, Optional<Boolean> keepsQuorum) {
 
-  /** Whether the node has a vote. The scheduler's own plan shows the fencing of other nodes. */
+  /** Whether the target is a cluster node. Remote and guest nodes are left to the scheduler. */
   public boolean hitsMember(ClusterState cluster) {
     return Stream.ofNullable(cluster.node(node)).anyMatch(Node::isMember);
   }
 
-  /** Compares the transitions without the fencing with the transitions after the fencing. */
+  /** Previews this fencing by comparing its plans with the plans {@code without} it. */
   public PlanPreview preview(TransitionSequence without) {
     ClusterState before = without.plans().getFirst().cluster();
     List<Plan> after = TransitionSequence.of(struck(before), before.now(), before.origin()).plans();
@@ -84,7 +84,7 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
         target.online());
   }
 
-  /** Whether a step restarts a lost resource. Anonymous instances may have a new number. */
+  /** Whether a step starts {@code lost} again. An anonymous instance may change its number. */
   private static boolean restarts(Step step, Resource lost) {
     return step.kind() == Step.Kind.START
         && !step.blocked()

@@ -120,7 +120,6 @@ public record PlanPreview(
     return caused.stream().filter(Step::interrupts).toList();
   }
 
-  /** The preview as lines of readable text. */
   public List<String> lines() {
     return PlanText.lines(this);
   }

@@ -43,13 +43,11 @@ public record Step(
     boolean blocked,
     boolean interrupts) {
 
-  /** The action of a step. */
   public enum Kind {
     START("Start", false),
     STOP("Stop", true),
     /** A stop on one node and a start on another. */
     MOVE("Move", true),
-    /** A live migration. */
     MIGRATE("Migrate", false),
     RESTART("Restart", true),
     /** A stop and a start after a failure. */
@@ -78,7 +76,7 @@ public record Step(
     return Changes.of(plan).stream().map(change -> of(plan, change)).collect(toImmutableList());
   }
 
-  /** The steps of a plan, with reasons in plain words for administrators. */
+  /** The steps of a plan, with reasons in plain words instead of Pacemaker's phrases. */
   public static ImmutableList<Step> explained(Plan plan) {
     return PlainChanges.of(plan).stream()
         .map(change -> of(plan, change))
@@ -86,8 +84,8 @@ public record Step(
   }
 
   /**
-   * Maps each step of the plans to the step with a plain reason. Apply it only after comparing
-   * plans, because the plain reason depends on the rest of the plan.
+   * A function that rewords a step's reason in plain words. Apply it only after comparing plans:
+   * the wording depends on the rest of the plan, so equal steps could differ.
    */
   static UnaryOperator<Step> explainer(List<Plan> plans) {
     Map<Step, Step> explained = new HashMap<>();
@@ -169,7 +167,7 @@ public record Step(
     };
   }
 
-  /** Whether a service runs: not a fence device, a failed resource or one on a lost node. */
+  /** Whether the resource serves now: it is on an online node, not failed, and no fence device. */
   private static boolean isRunningService(Plan plan, Change.OfResource change) {
     Resource resource = plan.cluster().resource(change.resource());
     return isOnline(plan, change.from()) && (resource == null || isService(resource));

@@ -98,7 +98,10 @@ final class ClusterProblems {
         .ifPresent(found::add);
   }
 
-  /** Reports blocked changes. No advice during a fencing: a bypass could cause two primaries. */
+  /**
+   * Reports that the configuration accepts no changes. It gives no advice during a fencing, because
+   * a way around the fencing could cause two primaries.
+   */
   private void changes(ChangeStatus changes) {
     List<String> sentences = changes.sentences();
     if (!sentences.isEmpty()) {

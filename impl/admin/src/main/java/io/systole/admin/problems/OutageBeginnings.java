@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Reads from the journals since when services are down. The CIB loses that with each fencing. */
+/** Reads from the journals when each outage began. The CIB loses these times in a fencing. */
 public final class OutageBeginnings {
   private static final Duration SPAN = Duration.ofDays(1);
   private static final long MAX_BYTES = 4_000_000;

@@ -109,7 +109,7 @@ public record Problem(
           ImmutableList.copyOf(remedies));
     }
 
-    /** The reaction, the time that is left, and the advice, as far as there are any. */
+    /** The lines "Now: ...", "Time left: ..." and the advice, each only if it is known. */
     public List<String> lines() {
       return Stream.of(
               reaction.map("Now: "::concat), left.map(time -> "Time left: " + time.text()), toDo())
@@ -162,7 +162,7 @@ public record Problem(
         .orElse("");
   }
 
-  /** The cause, the reaction and the advice, as far as there are any. */
+  /** The line "Cause: ...", if the cause is known, followed by the lines of the response. */
   public List<String> details() {
     return Stream.concat(
             cause.map("Cause: "::concat).map(PlainText::line).stream(), response.lines().stream())

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Makes the list of problems: first from a CIB, then with the reports of the daemons. */
+/** Lists the problems that a CIB shows, and amends that list with the reports of the daemons. */
 public final class Problems {
   private static final Comparator<Problem> ORDER =
       Comparator.comparing(Problem::severity).thenComparing(Problem::kind);

@@ -69,7 +69,7 @@ final class Remedies {
     return new Remedy("unstandby", node, "systole node unstandby " + node);
   }
 
-  /** The response for a service that is not as wanted, and for which no step is planned. */
+  /** Advises commands for a service that is not as wanted, and for which no step is planned. */
   Response of(Resource service) {
     if (isBusy()) {
       return Response.NONE;
@@ -92,7 +92,7 @@ final class Remedies {
         remedies.stream().anyMatch(one -> one.action().equals("cleanup")) ? REPAIR : "", remedies);
   }
 
-  /** The response for a resource that works again, but still has a recorded failure. */
+  /** The advice for a resource that works again, but still has a recorded failure. */
   Response afterFailure(Resource failed) {
     if (failed.status().ignoresFailure()) {
       return Response.reacting("on-fail=ignore keeps the cluster from acting", Optional.empty());
@@ -117,7 +117,10 @@ final class Remedies {
             .isPresent();
   }
 
-  /** Whether a service improves. A start counts, as only the agent sets the promotion score. */
+  /**
+   * Whether a service is healthier in the simulated state {@code then}. For a promotable clone a
+   * start is enough, because only the real agent sets the promotion score.
+   */
   private boolean helps(ClusterHealth then, Resource service) {
     ClusterHealth now = new ClusterHealth(cluster);
     HealthState state = then.state(service.id());
@@ -185,7 +188,8 @@ final class Remedies {
                     new SetOptions(
                         SetOptions.Scope.CLUSTER, ImmutableMap.of("maintenance-mode", ""), false)))
             .filter(_ -> report.cluster().maintenanceMode())
-            // A node that was stopped during maintenance may run resources, and would be fenced.
+            // End maintenance only with all nodes online: one that stopped meanwhile may still run
+            // resources, and would be fenced.
             .filter(_ -> cluster.nodes().stream().allMatch(one -> one.online() || !one.isMember()));
     return Stream.of(cleanups, bans, standbys, readies, maintenance).flatMap(all -> all).toList();
   }

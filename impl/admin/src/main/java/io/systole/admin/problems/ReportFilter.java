@@ -14,7 +14,7 @@ import java.util.Optional;
 /** Removes hidden resources, nodes and values from a status and its problems. */
 public record ReportFilter(Visibility visibility) {
 
-  /** Filters a report. Plain lists of values come from the user's visible part of the CIB. */
+  /** Filters a report. Lists such as fail counts are read anew from the user's part of the CIB. */
   public StatusReport report(StatusReport whole) {
     if (visibility.showsAll()) {
       return whole;
@@ -37,12 +37,15 @@ public record ReportFilter(Visibility visibility) {
         keep(own.bans(), whole.bans()::contains),
         keep(own.tickets(), whole.tickets()::contains),
         own.pendingRevert(),
-        // The waiting operations may be those of hidden resources.
+        // Omit who waits to change the CIB, since that may name hidden resources.
         own.changes().withoutWaiting(),
         whole.daemons());
   }
 
-  /** Filters a problem. Quoted values are kept only if the user's part of the CIB has them. */
+  /**
+   * Filters a problem. If its summary quotes values from the CIB, the summary is masked, or built
+   * anew from the user's part of the CIB.
+   */
   private Optional<Problem> problem(Problem one, StatusReport own) {
     Problem.Response response = one.response();
     boolean quotes =

@@ -167,7 +167,7 @@ final class ServiceProblems {
     return present(top).filter(one -> one.entry().intervalMillis() > 0);
   }
 
-  /** The newest failure that still keeps an instance from working, or bans it from its node. */
+  /** The newest failure that still keeps an instance of the service down, or off its node. */
   private Optional<FailedOperation> present(Resource top) {
     return failures.get(top.id()).stream()
         .filter(one ->
@@ -234,7 +234,10 @@ final class ServiceProblems {
         .orElseGet(() -> remedies.of(top));
   }
 
-  /** A service without a running operation of its own may wait for any running operation. */
+  /**
+   * The expected time until a service works; empty if an operation that it waits for is overdue. A
+   * service that waits without a running operation of its own may wait for any of them.
+   */
   private Optional<Estimate> timeLeft(Resource top, Progress own) {
     List<RunningOperation> awaited =
         own.running().isEmpty() && !own.waiting().isEmpty()
@@ -245,7 +248,10 @@ final class ServiceProblems {
         : recovery.get().untilBack(top, 0);
   }
 
-  /** Simulates the recovery, in which the scheduler plans the running operations anew. */
+  /**
+   * Simulates the rest of the recovery. The scheduler plans the running operations anew, and they
+   * take only their remaining time.
+   */
   private Downtimes recovery(Element cib) {
     ClusterState rest =
         ClusterState.read(
@@ -269,7 +275,10 @@ final class ServiceProblems {
                 .because(Optional.of(reason)));
   }
 
-  /** A replica with a promotion score and no ban is promotable. Other replicas need a plan. */
+  /**
+   * A quick test whether this unpromoted instance may be unfit for promotion. False if it has a
+   * promotion score and no ban of the promoted role exists; otherwise only a plan can decide.
+   */
   private boolean mayLackReplica(Resource instance) {
     if (!instance.isPrimitive()
         || !instance.top().promotable()

@@ -125,7 +125,7 @@ public record StatusReport(
     return of(new StatusSummary(cib, nowEpochSeconds), List.of());
   }
 
-  /** The status without problems, for a CIB of which parts are hidden. */
+  /** The status of a user's visible part of the CIB. Its list of problems is left empty. */
   public static StatusReport ofPart(Element cib) {
     StatusSummary summary = new StatusSummary(cib, Instant.now().getEpochSecond());
     return facts(summary, summary.present(), List.of());

@@ -23,13 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds why the DC holds back an order whose inputs are complete. */
+/** Finds why the DC holds back an operation that no longer waits for any other action. */
 final class OrderObstacles {
 
   private final ClusterState cluster;
   private final ImmutableListMultimap<String, RunningOperation> byNode;
 
-  /** The {@code <lrm_resources>} in which each node reports its limit of parallel operations. */
+  /** By node, its {@code <lrm_resources>}, which holds the node's limit of parallel operations. */
   private final Map<String, Element> reports = new HashMap<>();
 
   private final List<String> withoutController = new ArrayList<>();

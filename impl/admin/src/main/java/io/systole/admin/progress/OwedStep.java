@@ -7,7 +7,7 @@ import io.systole.kernel.PlainText;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 
-/** A demotion, stop, start or promotion that a recovery has stored as a duty, and not begun. */
+/** A duty in the ledger: a demotion, stop, start or promotion that a recovery has yet to run. */
 public record OwedStep(String resource, String operation, String node) {
 
   static OwedStep of(Duty duty, ClusterState cluster) {

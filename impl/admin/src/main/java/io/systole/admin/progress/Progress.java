@@ -48,7 +48,10 @@ public record Progress(
     return of(cib, cluster, RunningOperation.in(cib, cluster), missingControllers);
   }
 
-  /** Computes a plan only if something may wait, and the CIB has {@code have-quorum}. */
+  /**
+   * Finds the waiting operations. It computes a plan only if an operation may be waiting and the
+   * CIB has the attribute {@code have-quorum}.
+   */
   public static Progress of(
       Element cib,
       ClusterState cluster,
@@ -82,7 +85,7 @@ public record Progress(
             .collect(toImmutableList()));
   }
 
-  /** The part that concerns these resources and their members, with all instances of each. */
+  /** Only the operations and duties of these resources, their members, and their instances. */
   public Progress ofResources(List<Resource> resources) {
     Set<String> ids =
         resources.stream()
@@ -94,12 +97,12 @@ public record Progress(
         (resource, _) -> ids.contains(Running.configuredId(resource)));
   }
 
-  /** The part that concerns a node. */
+  /** Only the operations and duties that concern a node. */
   public Progress onNode(String name) {
     return part(one -> one.concerns(name), (_, node) -> node.equals(name));
   }
 
-  /** The duties that are not among the waiting actions. */
+  /** The duties that {@code waiting} does not already list. */
   public List<OwedStep> otherDuties() {
     Set<OwedStep> listed =
         waiting.stream()

@@ -79,7 +79,6 @@ public record RunningOperation(
     }
   }
 
-  /** The nodes of a live migration. */
   public record Migration(String source, String target) {}
 
   /** The operations that a CIB shows on the online nodes of its cluster, the oldest first. */
@@ -114,7 +113,7 @@ public record RunningOperation(
             + (since.isPresent() ? " for " + times() : ""));
   }
 
-  /** The elapsed time and the exact timeout. The timeout has a unit only if the units differ. */
+  /** Such as "12 s of at most 90", "12 s of at most 10 min" or "3 min of at most 10". */
   private String times() {
     long limit = Math.ceilDiv(timeoutMillis, 1000);
     if (limit < 120 || limit % 60 != 0) {
@@ -154,7 +153,10 @@ public record RunningOperation(
                 timeout.get()));
   }
 
-  /** Empty if only a history names the resource, since access lists may be hiding it. */
+  /**
+   * The operation's timeout from the ledger, or else from the configuration. Empty if neither has
+   * it, as when access lists hide the resource.
+   */
   private static Optional<Long> timeoutMillis(LedgerEntry intent, ClusterState cluster) {
     if (!intent.details().timeout().isZero()) {
       return Optional.of(intent.details().timeout().toMillis());

@@ -107,7 +107,10 @@ final class WaitAnalyzer {
     return Optional.empty();
   }
 
-  /** Skips orphans: a resource hidden by access lists looks like one, but is not stopped. */
+  /**
+   * Whether an action is a one-time operation of a configured resource. Orphans are skipped: a
+   * resource that access lists hide looks like an orphan, but the cluster does not stop it.
+   */
   private boolean isOrder(Element action) {
     return action.is("rsc_op")
         && Values.integer(meta(action, "interval"), 0) == 0

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public record WaitingAction(
     String resource, String operation, String node, ImmutableList<Cause> waitsFor) {
-  /** A limit is needed because an action can wait for all probes of a large cluster. */
+  /** The most causes per action. An action can wait for all probes of a large cluster. */
   static final int MAX_CAUSES = 8;
 
   private static final int MAX_NAMED = 3;
@@ -33,7 +33,7 @@ public record WaitingAction(
     CONTROLLER,
     /** The node may still hold the resource, so the ledger refuses the operation. */
     CLAIM,
-    /** The configuration does not let the resource migrate to the node, so the ledger refuses. */
+    /** The ledger refuses a migration, because the configuration does not allow its target node. */
     TARGET
   }
 

@@ -37,8 +37,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Answers for each working service whether it can fail over now. It simulates the loss of each
- * node. While the cluster is busy there is no answer, so the work never competes with a recovery.
+ * Predicts for each working service whether it can fail over now, by simulating the loss of each
+ * node. The list is empty while the cluster is busy, so that the simulation never competes with a
+ * recovery.
  */
 public record Failovers(ImmutableList<Failover> services) {
   public static final Failovers NONE = new Failovers(ImmutableList.of());
@@ -50,7 +51,10 @@ public record Failovers(ImmutableList<Failover> services) {
       Comparator.comparing((Failover one) -> !one.isPossible())
           .thenComparing(one -> one.outage().map(Estimate::millis).orElse(0L));
 
-  /** Gets the failovers. For a large cluster, the CIB manager's cache answers; it starts empty. */
+  /**
+   * Predicts the failovers. For a large cluster it returns the CIB manager's cached prediction, or
+   * none if the cache is still empty.
+   */
   public static Failovers ask(Session session, CibAccess access, ClusterState cluster, Element cib)
       throws AdminException {
     if (!isAtRest(cluster, cib)) {
@@ -148,7 +152,7 @@ public record Failovers(ImmutableList<Failover> services) {
         .toList();
   }
 
-  /** A guest is lost with its host. */
+  /** The node that hosts a guest node, since both are lost together; else the node itself. */
   private static Node host(Node node) {
     return node.machine().flatMap(one -> one.status().running().stream().findFirst()).orElse(node);
   }

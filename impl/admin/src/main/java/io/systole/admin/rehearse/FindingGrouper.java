@@ -45,8 +45,8 @@ final class FindingGrouper {
   }
 
   /**
-   * Adds a service that these failures stop. Findings are grouped by their causes, else by the
-   * changes that help, else by their failures.
+   * Records that these failures stop a service. The finding joins those with the same causes.
+   * Without a cause it is grouped by its remedies, and without those by its failures.
    */
   void add(Rehearsal.Stoppage stoppage, List<String> failures) {
     List<String> bond =

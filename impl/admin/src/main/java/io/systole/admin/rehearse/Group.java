@@ -22,7 +22,7 @@ public record Group(
     List<String> remedies,
     List<String> partialRemedies) {
 
-  /** Longer lists are cut with a count of the rest, and more services share one line. */
+  /** The most items listed before "and N more", and the most services given a line each. */
   private static final int MAX_LISTED = 3;
 
   /** One failure or a sequence of failures, and the services that stay down as a result. */
@@ -32,7 +32,7 @@ public record Group(
     }
   }
 
-  /** Lists each service once, with failures that stop it. Other failures follow in brief. */
+  /** A line "X stays down if ..." per service, then further failures, causes and remedies. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     List<String> others = new ArrayList<>();

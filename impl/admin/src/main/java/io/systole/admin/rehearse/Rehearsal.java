@@ -62,7 +62,6 @@ public final class Rehearsal {
   /** The longest outage of a service, and the failures that cause it. */
   public record Outage(String service, long millis, List<String> failures) {}
 
-  /** The result of a rehearsal. */
   public record Findings(
       int played,
       long possible,
@@ -212,7 +211,10 @@ public final class Rehearsal {
     }
   }
 
-  /** The changes that help. The failures follow at once, before the service can move away. */
+  /**
+   * The configuration changes that keep a service alive through these failures. The failures are
+   * simulated right after each change, before the service can move away.
+   */
   private List<String> remedies(String service, List<Failure> failures) {
     Element settled = stage.cluster().cib();
     return Remedy.candidates(cib, service).stream()

@@ -17,7 +17,7 @@ import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import java.util.List;
 
-/** A cluster at rest, on which failures are simulated. */
+/** The starting point for simulated failures: a cluster that has finished all its plans. */
 final class SettledCluster {
   private final ExpectedDurations timing;
   private final Playthrough settled;
@@ -63,7 +63,10 @@ final class SettledCluster {
     return new SettledCluster(read(cib, now));
   }
 
-  /** Drops the running operations, which no executor would end. The scheduler replans them. */
+  /**
+   * Reads a CIB without its running operations, which no executor would end in a simulation. The
+   * scheduler plans them again.
+   */
   private static ClusterState read(Element cib, long now) {
     return ClusterState.read(RunningOperations.removed(EffectiveCib.of(cib)), now, Origin.LIVE);
   }
@@ -81,7 +84,7 @@ final class SettledCluster {
         .toList();
   }
 
-  /** The cluster right after the return of its absent nodes. */
+  /** This cluster with its offline nodes back online, before any resource has moved. */
   SettledCluster complete() {
     ImmutableList<Injections.NodeChange> up =
         absent().stream()
@@ -112,7 +115,7 @@ final class SettledCluster {
     return trial.inject(failures.getLast());
   }
 
-  /** Adds the promotion scores that agents would set, so that each instance may be promoted. */
+  /** Sets promotion scores as agents would, so that the simulation can promote instances. */
   private static ClusterState withPromotionScores(ClusterState cluster) {
     Element cib = cluster.cib();
     List<String> names =

@@ -65,7 +65,6 @@ final class Trial implements Playthrough.Conditions {
       long noticedMillis,
       ImmutableList<Playthrough.Timed> steps) {
 
-    /** The estimated outages in milliseconds, by service. */
     ImmutableSortedMap<String, Long> outages() {
       return ImmutableSortedMap.copyOf(Maps.transformValues(estimates, Estimate::millis));
     }
@@ -146,7 +145,7 @@ final class Trial implements Playthrough.Conditions {
     struck = voted(cluster);
     Set<String> hit = Set.copyOf(Services.lost(before, cluster));
     Playthrough played = Playthrough.from(struck, this);
-    // A fencing may have cost the quorum.
+    // If a fencing in that recovery has cost the quorum, simulate the reaction to that too.
     ClusterState after = voted(played.cluster());
     cluster = after.quorate() ? after : Playthrough.from(after, this).cluster();
     Set<String> stopped = new TreeSet<>(Services.lost(stage.cluster(), cluster));
@@ -259,15 +258,18 @@ final class Trial implements Playthrough.Conditions {
         : ClusterState.read(now.cib().with("have-quorum", "0"), now.now(), now.origin());
   }
 
-  /** Whether a node was lost in this trial. One whose daemons had stopped keeps its vote. */
+  /**
+   * Whether a node went down in this trial. A node that was offline before does not count, because
+   * a node whose daemons have stopped keeps its vote.
+   */
   private boolean isLost(ClusterState now, String name) {
     Node node = now.node(name);
     return node != null && !node.online() && !stage.absent().contains(node.name());
   }
 
   /**
-   * Quorum with one vote per node, where one of two nodes is enough. The CIB's quorum holds until a
-   * node is lost, since a quorum device may provide it.
+   * Whether the online nodes have quorum, assuming one vote per node; one of two nodes is enough.
+   * As long as no node is lost in the trial, the answer is true: a quorum device may be voting.
    */
   private boolean hasUsualQuorum(ClusterState now) {
     List<Node> members = now.nodes().stream().filter(Node::isMember).toList();

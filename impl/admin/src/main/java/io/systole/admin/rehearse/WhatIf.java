@@ -45,7 +45,6 @@ public record WhatIf(
   public record Scenario(
       List<String> lost, List<String> crashed, List<String> broken, List<Action<?>> edits) {}
 
-  /** Simulates a scenario on a copy of a CIB. */
   public static WhatIf of(Session session, Element cib, Scenario scenario) throws AdminException {
     SettledCluster settled = new SettledCluster(cib, SavedCib.now(cib));
     ClusterState before = settled.cluster();

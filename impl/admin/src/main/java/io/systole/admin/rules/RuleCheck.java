@@ -76,7 +76,6 @@ public final class RuleCheck {
         .findFirst();
   }
 
-  /** Finds the named node and resource. */
   public Asked asked(
       Optional<String> node, Optional<String> resource, Optional<RuleInput.Operation> operation)
       throws AdminException {

@@ -78,8 +78,8 @@ public final class SecretCopies {
       """;
 
   /**
-   * Prints each secret's path, with its digest if that matches the value. Pacemaker appends a
-   * newline to a value. An inaccessible folder is an error, not an empty list.
+   * A script that prints each secret's path, and its digest if that matches the value, with or
+   * without the newline that Pacemaker appends. It fails if the folder is inaccessible.
    */
   private static final String LIST =
       """
@@ -99,7 +99,7 @@ public final class SecretCopies {
   private final NodeConfiguration self;
   private final List<String> nodes;
 
-  /** A parameter's value, under names that {@link Secrets#checkedName} has accepted. */
+  /** A secret with its value. Both names must have passed {@link Secrets#checkedName}. */
   public record Secret(String resource, String parameter, String value) {
     public Name name() {
       return new Name(resource, parameter);
@@ -117,10 +117,9 @@ public final class SecretCopies {
     }
   }
 
-  /** A parameter of a resource. */
   public record Name(String resource, String parameter) {}
 
-  /** The copies on the other cluster nodes. Remote nodes receive values with each operation. */
+  /** Addresses the other cluster nodes. Remote nodes get secrets with each operation instead. */
   public SecretCopies(Session session, NodeConfiguration self, Element cib) {
     this.session = session;
     this.self = self;
@@ -136,7 +135,7 @@ public final class SecretCopies {
         Stream.concat(ofCib, ofEngine).filter(name -> seen.add(NodeName.key(name))).toList();
   }
 
-  /** The parameters whose values a CIB leaves to the secrets. */
+  /** The parameters that a CIB marks as secrets, whose values are stored in files. */
   public static List<Name> named(Element cib) {
     AttributeSets sets = new AttributeSets(cib);
     return cib.children("configuration").stream()

@@ -40,7 +40,6 @@ public record SecretList(ImmutableList<Entry> secrets) {
   public record Entry(
       String resource, String parameter, boolean used, ImmutableMap<String, State> nodes) {}
 
-  /** Lists the secrets with the state of their files on this node. */
   public static SecretList ofThisNode(Session session) throws AdminException {
     return of(session, ImmutableMap.of());
   }
@@ -82,7 +81,7 @@ public record SecretList(ImmutableList<Entry> secrets) {
             .collect(toImmutableList()));
   }
 
-  /** The digests of this node's secrets, in the form of {@link SecretCopies#digests}. */
+  /** The digest of each secret on this node, like {@link SecretCopies#digests} for the others. */
   private static Map<SecretCopies.Name, String> digests(Secrets files) throws AdminException {
     Map<SecretCopies.Name, String> digests = new HashMap<>();
     for (Map.Entry<String, String> one : StoredSecret.onFiles(files::names).entries()) {

@@ -36,7 +36,7 @@ public final class StoredSecret {
   private final String resource;
   private final String parameter;
 
-  /** Work on the files of this node. */
+  /** Code that reads or writes this node's secret files. */
   interface FileWork<R> {
     R run() throws Secrets.SecretException;
   }
@@ -96,7 +96,7 @@ public final class StoredSecret {
     hide(plainValue(cib()));
   }
 
-  /** Moves the value from the files into the CIB. */
+  /** Moves the secret's value from the nodes' files back into the CIB. */
   public void unstash() throws AdminException {
     requireSecret(cib());
     String value = checked();
@@ -144,7 +144,7 @@ public final class StoredSecret {
         .children();
   }
 
-  /** The edits that remove the parameter. The files of a deleted resource can still be removed. */
+  /** The edits that remove the parameter; none if the resource is gone and only files remain. */
   List<Element> removal(Element cib) throws AdminException {
     Optional<Element> owner =
         onFiles(files::names).containsKey(resource)
@@ -176,7 +176,7 @@ public final class StoredSecret {
     return Secrets.of(session.configuration());
   }
 
-  /** The copies on the other nodes. Only the CIB of this node's cluster may decide on them. */
+  /** Access to the other nodes' secrets. Fails for a copy of the CIB while this node runs. */
   static SecretCopies copies(Session session) throws AdminException {
     NodeConfiguration node = session.configuration();
     if (!session.isOfFile() || Files.exists(node.socket("cib"))) {
@@ -196,7 +196,7 @@ public final class StoredSecret {
     }
   }
 
-  /** Any node may run the agent as soon as the CIB names the secret, so the CIB comes last. */
+  /** Writes all nodes' files first: once the CIB names the secret, any node may run the agent. */
   private void hide(String value) throws AdminException {
     SecretCopies copies = reachAll();
     setHere(value);

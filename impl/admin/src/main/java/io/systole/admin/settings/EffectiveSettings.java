@@ -32,7 +32,7 @@ public final class EffectiveSettings {
   private final ResolvedConfiguration configuration;
   private final AttributeSets sets;
 
-  /** An element whose attribute sets supply the names that no earlier layer sets. */
+  /** An element from which settings are read. For the same name, an earlier layer wins. */
   private record Layer(Element holder, Source source) {}
 
   public EffectiveSettings(Element cib, long nowEpochSeconds) {
@@ -65,7 +65,7 @@ public final class EffectiveSettings {
     return kind == SetKind.PARAMETERS ? perNode(layers, input) : read(layers, kind, input);
   }
 
-  /** All values in a resource's parameter sets, whether they apply now or not. */
+  /** All parameter values of a resource and its containers, even those whose rule is false now. */
   public ImmutableSetMultimap<String, String> possibleParameters(String id) {
     return CibFragments.path(cib, id).stream()
         .flatMap(
@@ -75,7 +75,7 @@ public final class EffectiveSettings {
                 sets::name, pair -> pair.attribute("value", "")));
   }
 
-  /** The id of the pair that would decide a resource's own setting if all rules held. */
+  /** The id of the {@code <nvpair>} that takes precedence for this setting, ignoring rules. */
   public Optional<String> firstPair(Setting own) {
     return CibFragments.resource(cib, own.holder()).stream()
         .flatMap(one -> sets.possible(configuration.references().withTemplate(one), own.kind()))
@@ -108,7 +108,10 @@ public final class EffectiveSettings {
         .collect(ImmutableMap.toImmutableMap(Setting::name, Setting::value, (first, _) -> first));
   }
 
-  /** Members inherit a container's defaults, which win over defaults for the member's agent. */
+  /**
+   * A resource's meta-attributes: its own, its containers', then the resource defaults. Defaults
+   * that apply to a container win over those that apply only to the member's agent.
+   */
   private ImmutableList<Setting> options(List<Layer> layers) {
     List<Setting> all = new ArrayList<>();
     for (Layer layer : layers) {

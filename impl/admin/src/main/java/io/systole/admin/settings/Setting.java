@@ -29,7 +29,7 @@ public record Setting(
   /** Where a resource or node gets a value from. */
   public enum Source {
     OWN,
-    /** The owner refers to the set or pair by {@code id-ref}. */
+    /** The resource or node gets the value through an {@code id-ref} to a set or pair. */
     REFERENCE,
     TEMPLATE,
     /** The group, clone or bundle around a resource has the value. */

@@ -64,7 +64,10 @@ public final class NodeQueries {
     }
   }
 
-  /** Refuses a restricted user, whom the controller can't see, by querying the CIB's history. */
+  /**
+   * Fails if access lists restrict the user. The controller cannot see for whom this process acts,
+   * so the test is a query of the configuration history, which the CIB manager refuses such a user.
+   */
   public static void requireUnrestricted(Session session) throws AdminException {
     String user = session.environment(CibAccess.USER_VARIABLE);
     if (!user.isEmpty()) {

@@ -12,7 +12,6 @@ import java.util.Optional;
 /** Runs scripts on one machine. */
 @FunctionalInterface
 public interface Shell {
-  /** The exit status and output of a script. */
   record Result(int status, String out, String err) {}
 
   /** Runs a script by {@code sh -e} with this standard input. */

@@ -41,7 +41,7 @@ public record SimulationResult(
         outcome.report());
   }
 
-  /** Whether the steps and states are equal. */
+  /** Whether another result has the same steps, and the same status before and after them. */
   public boolean hasFactsOf(SimulationResult other) {
     return steps.equals(other.steps) && before.equals(other.before) && after.equals(other.after);
   }

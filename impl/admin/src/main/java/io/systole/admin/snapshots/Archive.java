@@ -50,7 +50,7 @@ public final class Archive {
   private final List<String> nodes;
   private final Set<Timeline.Gap> gaps = new LinkedHashSet<>();
 
-  /** The routes to the nodes that have answered by ssh or from local files. */
+  /** By node, how to ask it outside the cluster's connections: by ssh or from local files. */
   private final Map<String, Route> detours = new HashMap<>();
 
   /** Opens a shell on a node that does not answer through the cluster. */
@@ -115,8 +115,8 @@ public final class Archive {
   }
 
   /**
-   * Reads a snapshot, and removes the passwords of that time from its exit reasons, since no later
-   * filter knows them. Empty, with a gap recorded, if the file is damaged or its node is gone.
+   * Reads a snapshot, and masks its own passwords in its exit reasons, since later filters do not
+   * know old passwords. Empty, with a gap recorded, if the file is damaged or its node is gone.
    */
   public Optional<Snapshot> read(SnapshotEntry kept) throws AdminException {
     return packed(kept)
@@ -153,7 +153,7 @@ public final class Archive {
     }
   }
 
-  /** The nodes that have answered each question so far. */
+  /** The nodes that have not failed to list their snapshots so far. */
   public List<String> reached() {
     return List.copyOf(nodes);
   }

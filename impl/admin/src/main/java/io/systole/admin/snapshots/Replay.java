@@ -36,7 +36,7 @@ public record Replay(Plan explained, boolean faithful) {
     return new Replay(plan, plan.graph().toXml().digest().toString().equals(graph));
   }
 
-  /** Whether a plan has the steps that the DC has recorded. */
+  /** Whether a new plan has the same steps as the DC recorded in the snapshot, reasons aside. */
   public static boolean hasDecisionsOf(Snapshot snapshot, Plan plan) {
     return PlainChanges.of(plan).stream()
         .filter(change -> !(change instanceof Change.OfResource one && one.blocked()))
@@ -50,7 +50,7 @@ public record Replay(Plan explained, boolean faithful) {
                 .toList());
   }
 
-  /** Another version may have other words for a reason. */
+  /** Cuts off the "because ..." clause, which another version may word differently. */
   private static String withoutReason(String decision) {
     return decision.replaceFirst(" because .*", "");
   }

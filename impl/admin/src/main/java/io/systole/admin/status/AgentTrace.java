@@ -31,7 +31,6 @@ import java.util.function.Consumer;
 public record AgentTrace(
     String resource, ImmutableList<Call> calls, ImmutableList<String> untraced) {
 
-  /** The most calls of one trace. */
   public static final int MAX_CALLS = 100;
 
   /**
@@ -132,7 +131,7 @@ public record AgentTrace(
     return question.build();
   }
 
-  /** The {@code <traced-calls>} of the nodes that trace. */
+  /** Polls the nodes once for traced calls. Adds nodes that do not trace to {@code untraced}. */
   private static List<Element> ask(Session session, Element question, Map<String, String> untraced)
       throws AdminException {
     List<Element> tracing = new ArrayList<>();

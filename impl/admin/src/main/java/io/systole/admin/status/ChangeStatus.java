@@ -41,7 +41,7 @@ public record ChangeStatus(
         byNode(cluster, NodeState.SET_ASIDE));
   }
 
-  /** The obstacle that the DC has recorded in a CIB. */
+  /** Why the cluster accepts no configuration changes, if the DC has recorded that in the CIB. */
   public static Optional<Obstacle> obstacle(Element cib) {
     return NodeState.all(cib).stream()
         .map(NodeState::element)

@@ -124,7 +124,6 @@ public record ClusterStatus(
       return ImmutableSortedMap.copyOfSorted(states);
     }
 
-    /** This resource and all its descendants. */
     Stream<Resource> all() {
       return Stream.concat(Stream.of(this), children.stream().flatMap(Resource::all));
     }
@@ -140,7 +139,6 @@ public record ClusterStatus(
     }
   }
 
-  /** The role of a resource on a node where it is active. */
   public enum Role {
     STARTED("Started"),
     PROMOTED("Promoted"),
@@ -177,7 +175,7 @@ public record ClusterStatus(
       String result,
       String reason) {
 
-    /** A converter for a cluster's failed operations, which masks secrets in their reasons. */
+    /** A function that converts the scheduler's failed operations, masking secrets in reasons. */
     public static Function<FailedOperation, Failure> reader(ClusterState cluster) {
       Supplier<Redaction> secrets =
           Suppliers.memoize(() -> {
@@ -202,7 +200,10 @@ public record ClusterStatus(
           reason(failed, secrets));
     }
 
-    /** Masks secrets again. The executor does so, but Pacemaker may have written the history. */
+    /**
+     * The exit reason with secrets masked. The executor masks them too, but Pacemaker may have
+     * written the history.
+     */
     private static String reason(FailedOperation failed, Supplier<Redaction> secrets) {
       String reason = failed.entry().xml().attribute("exit-reason", "");
       if (reason.isEmpty()) {
@@ -247,7 +248,6 @@ public record ClusterStatus(
     }
   }
 
-  /** Whether the node of that name is configured and online. */
   public boolean online(String name) {
     Node node = nodes.get(name);
     return node != null && node.online();
@@ -258,17 +258,14 @@ public record ClusterStatus(
     return resources.stream().flatMap(Resource::all).filter(r -> r.id().equals(id)).findFirst();
   }
 
-  /** The last tests of all fence devices. */
   public static ImmutableList<FenceDeviceTest> deviceTests(ClusterState cluster) {
     return StatusSummary.deviceTests(cluster);
   }
 
-  /** Reads the present status out of a CIB. */
   public static ClusterStatus of(Element cib) {
     return of(cib, Instant.now().getEpochSecond());
   }
 
-  /** Reads the status at a given time. */
   public static ClusterStatus of(Element cib, long nowEpochSeconds) {
     return new StatusSummary(cib, nowEpochSeconds).read();
   }

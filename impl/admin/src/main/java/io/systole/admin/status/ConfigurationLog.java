@@ -47,7 +47,10 @@ public record ConfigurationLog(ImmutableList<Entry> entries) {
             .collect(toImmutableList()));
   }
 
-  /** The newest entry before a number. Only automatic changes can be missing between the two. */
+  /**
+   * The newest entry before entry {@code number}. Only automatic changes can be missing between the
+   * two entries.
+   */
   public Optional<Entry> before(long number) {
     return entries.stream().filter(one -> one.number() < number).findFirst();
   }

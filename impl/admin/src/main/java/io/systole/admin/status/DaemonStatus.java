@@ -57,7 +57,6 @@ public record DaemonStatus(
       String status,
       Optional<String> reason) {
 
-    /** Reads a result as the controller reports it. */
     public static AlertResult of(Element result) {
       return new AlertResult(
           result.attribute("alert", ""),
@@ -81,7 +80,7 @@ public record DaemonStatus(
         Optional.empty());
   }
 
-  /** Asks a daemon only if the CIB shows that it can have something to report. */
+  /** Asks this node's daemons, skipping those that have nothing to report according to the CIB. */
   public static DaemonStatus of(Session session, ClusterState cluster) throws AdminException {
     ClusterClient client = session.cluster();
     ImmutableList.Builder<String> unanswered = ImmutableList.builder();
@@ -142,7 +141,7 @@ public record DaemonStatus(
           .sorted(Comparator.comparing(AlertResult::alert).thenComparing(AlertResult::recipient))
           .collect(toImmutableList());
     } catch (AdminException e) {
-      // Omit the alerts. The rest of the status shows whether the node takes part.
+      // Omit the alert results. The rest of the status shows whether this node is down.
       return ImmutableList.of();
     }
   }

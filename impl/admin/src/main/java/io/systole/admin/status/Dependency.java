@@ -71,7 +71,10 @@ public record Dependency(
     return ImmutableList.copyOf(all.values());
   }
 
-  /** An ordering on "some of these" passes through a pseudo action, which is bridged here. */
+  /**
+   * The orderings as dependencies. If a resource waits for only some of several others, the
+   * scheduler puts a pseudo action in between. That is replaced by direct dependencies here.
+   */
   private static Stream<Dependency> orders(List<OrderingConstraint> orders) {
     ListMultimap<String, OrderingConstraint.End> beforePoint = ArrayListMultimap.create();
     orders.stream()

@@ -44,7 +44,6 @@ public record FenceHistory(ImmutableList<Fencing> fencings) {
     return of(cluster.fenceHistory());
   }
 
-  /** Reads the answer of the fencer. */
   static FenceHistory of(Element history) {
     return new FenceHistory(
         history.children("fenced").stream().map(FenceHistory::read).collect(toImmutableList()));

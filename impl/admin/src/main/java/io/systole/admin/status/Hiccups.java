@@ -12,10 +12,10 @@ import java.util.Objects;
 public final class Hiccups {
   private Hiccups() {}
 
-  /** A hiccup with an instance of its primitive. */
+  /** A record of tolerated failures, with its primitive or one instance of that primitive. */
   public record OfResource(Resource resource, Hiccup hiccup) {}
 
-  /** The hiccups whose resource and node are still configured. */
+  /** The {@code Hiccup} records of a cluster whose resource and node are still configured. */
   public static List<OfResource> of(ClusterState cluster) {
     List<Hiccup> all = Hiccup.all(cluster.cib());
     Map<String, Resource> byName = new HashMap<>();

@@ -68,7 +68,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     MIGRATING,
     DEMOTING,
     PROMOTING,
-    /** The service is planned on the node, but not active there yet. */
+    /** The plan puts the service on this node, but it is not active there yet. */
     PLANNED,
     /** Some members of the group are not active. */
     IN_PART,
@@ -93,7 +93,6 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
       ImmutableList<InstanceHealth> primitives,
       ImmutableSortedMap<String, Activity> places) {
 
-    /** The ids of the service's primitives. */
     public List<String> members() {
       return primitives.stream().map(InstanceHealth::resource).toList();
     }
@@ -107,14 +106,12 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     }
   }
 
-  /** The states now, and the steps of the plan. */
+  /** The services' states in the cluster on which a plan is based, with that plan's steps. */
   public static ServiceStates of(Plan plan) {
     return of(plan.cluster(), plan);
   }
 
-  /**
-   * The states of a cluster with pending operations, and the steps of the plan that follows them.
-   */
+  /** The services' states while operations run. {@code plan} has the steps that follow those. */
   public static ServiceStates of(ClusterState cluster, Plan plan) {
     return of(
         cluster,

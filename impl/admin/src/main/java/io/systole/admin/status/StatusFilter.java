@@ -38,7 +38,7 @@ public record StatusFilter(Visibility visibility) {
         keep(own.deviceTests(), one -> visibility.shows(one.device())));
   }
 
-  /** The graph with the constraints that the user can read and that hold in the whole CIB. */
+  /** The resource graph as the user may see it. Relations that the whole CIB lacks are dropped. */
   public ResourceGraph graph(Element cib, long nowEpochSeconds) {
     ResourceGraph whole = ResourceGraph.of(cib, nowEpochSeconds);
     if (visibility.showsAll()) {

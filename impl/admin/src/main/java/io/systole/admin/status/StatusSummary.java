@@ -31,7 +31,7 @@ public final class StatusSummary {
 
   private final Element cib;
 
-  /** The state from finished operations only. A starting resource is not yet active. */
+  /** The cluster's state without running operations: a starting resource is not yet active. */
   private final ClusterState cluster;
 
   private final ImmutableList<RunningOperation> running;

@@ -27,7 +27,6 @@ public record UnitStates(ImmutableList<Unit> units) {
   public record Unit(
       String name, String loadState, String activeState, String subState, String unitFileState) {}
 
-  /** Asks systemd. */
   public static UnitStates ask() throws AdminException {
     Shell.Result answer =
         NodeShell.local(NodeShell.BRIEF)

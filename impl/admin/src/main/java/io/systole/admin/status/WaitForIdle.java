@@ -45,9 +45,9 @@ public final class WaitForIdle {
   private WaitForIdle() {}
 
   /**
-   * Returns once all nodes have joined, and either the scheduler wants nothing to be done or the DC
-   * is at rest. The second case is needed because a finished plan can call for another plan, which
-   * the DC postpones to its next recheck.
+   * Returns once all nodes have joined, and either the scheduler plans nothing or the DC reports
+   * that it is idle. The DC can be idle although the scheduler would plan more, because it
+   * postpones some further plans to its next recheck.
    */
   public static void await(ClusterClient cluster, Duration longest) throws AdminException {
     Element _ = until(cluster, longest, _ -> true);
@@ -166,7 +166,7 @@ public final class WaitForIdle {
     }
   }
 
-  /** Whether a cluster has work left. {@code UNLESS_DC_RESTS} needs a query of the DC. */
+  /** Whether a cluster has work left. With {@code UNLESS_DC_RESTS}, only the DC can decide. */
   public enum Work {
     NONE,
     UNLESS_DC_RESTS,
@@ -174,9 +174,9 @@ public final class WaitForIdle {
   }
 
   /**
-   * The work that a graph shows. Pseudo actions do not count, because they change nothing. A
-   * shutdown counts even if the DC is idle, because it goes on after the DC has ordered it. Running
-   * operations are read from the CIB, because the graph lacks them.
+   * Whether a transition graph leaves the cluster work to do. Pseudo actions do not count, because
+   * they change nothing. A shutdown counts even if the DC is idle, because it goes on after the DC
+   * has ordered it. Running operations are read from the CIB, because the graph lacks them.
    */
   static Work work(Element cib, Element graph) {
     if (!nobodyIsComing(cib) || graph.descendants().anyMatch(action -> action.is("crm_event"))) {
@@ -187,7 +187,7 @@ public final class WaitForIdle {
         : Work.NONE;
   }
 
-  /** The work left in a whole CIB, which is planned in this process. */
+  /** Whether the cluster has work left, according to a plan that is computed in this process. */
   public static Work work(Element cib, Optional<Set<String>> primitives) {
     return primitives.filter(ids -> onlyOthersAreBusy(cib, ids)).isPresent()
         ? Work.NONE
@@ -195,8 +195,8 @@ public final class WaitForIdle {
   }
 
   /**
-   * For a user with access lists, the CIB manager computes the work. That answer is valid only if
-   * the CIB has not changed since.
+   * Whether the cluster has work left. For a user with access lists the CIB manager decides, and
+   * its answer counts only if the CIB still equals {@code cib}.
    */
   private static Work work(ClusterClient cluster, Element cib, Optional<Set<String>> primitives)
       throws AdminException {
@@ -224,7 +224,7 @@ public final class WaitForIdle {
                       .allMatch(part -> rest.attribute(part).equals(cib.attribute(part))))
               .isPresent();
     } catch (AdminException e) {
-      // The controller restarts, or this user may not ask. Then the plan alone decides.
+      // The controller restarts, or this user may not ask. Keep waiting for an empty plan.
       return false;
     }
   }
@@ -234,8 +234,8 @@ public final class WaitForIdle {
   }
 
   /**
-   * Asks whether work is left for some primitives, including the hidden members of their groups, or
-   * else for any resource.
+   * Asks whether work is left for the given primitives and the hidden members of their services.
+   * Without primitives, it asks about all resources.
    */
   public record WorkLeft(Optional<Set<String>> primitives) implements CibQuestion<Work> {
     @Override

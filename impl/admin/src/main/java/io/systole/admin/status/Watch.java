@@ -23,7 +23,10 @@ import java.util.stream.Stream;
  */
 public record Watch(String resource, String node, boolean watched, String detail) {
 
-  /** Asks the nodes about the primitives of a resource. Empty for a CIB in a file. */
+  /**
+   * Asks the nodes whether they watch the primitives of a resource for crashes. Empty unless the
+   * session uses the CIB of this node's cluster.
+   */
   static ImmutableList<Watch> of(Session session, Element cib, Element resource) {
     if (session.redirection().isPresent()) {
       return ImmutableList.of();

@@ -68,7 +68,10 @@ public record ReplicaWaits(Session session, Duration limit) {
                     .isPresent());
   }
 
-  /** Whether waiting can help. It cannot if the store needs consent or lacks quorum. */
+  /**
+   * Whether the replicas of these nodes, or a change of members, still have to catch up. False if
+   * the store needs consent or lacks quorum, since waiting cannot help then.
+   */
   static boolean isBehind(StoreStatus status, List<String> nodes) {
     if (status.waitsFor("needs-consent") || status.waitsFor("no-quorum")) {
       return false;
@@ -86,7 +89,10 @@ public record ReplicaWaits(Session session, Duration limit) {
         || (!status.changing() && status.members().contains(node) == member);
   }
 
-  /** Returns whether the work may go on. A store that waits for consent ends the wait at once. */
+  /**
+   * Waits until {@code done} holds, and returns whether it does. A need for consent ends the wait
+   * at once. Also true if there is no store, or if its replica refuses to report a status.
+   */
   private boolean await(String awaited, Predicate<Optional<StoreStatus>> done)
       throws AdminException {
     if (session.configuration().coordination().isEmpty()) {

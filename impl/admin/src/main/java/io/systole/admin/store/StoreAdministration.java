@@ -20,12 +20,18 @@ public record StoreAdministration(Session session) {
     }
   }
 
-  /** Accepts the newest reachable copy. Returns the revision, which jumps ahead. */
+  /**
+   * Gives consent to go on with the newest reachable copy of the store. Returns the store's new
+   * revision, which jumps ahead.
+   */
   public long accept() throws AdminException {
     return replaceContents(client(), "accept");
   }
 
-  /** Has all replicas replace their contents. Returns the revision, which jumps ahead. */
+  /**
+   * Sends a request that makes all replicas replace their contents, such as "accept". Returns the
+   * store's new revision, which jumps ahead.
+   */
   public static long replaceContents(ClusterClient client, String request) throws AdminException {
     return StoreStatus.number(client.store(Element.of(request), LONGEST_CHANGE), "revision");
   }

@@ -58,7 +58,7 @@ public record StoreStatus(
   public enum Standing {
     /** The replica receives every write. */
     IN,
-    /** The replica waits, or catches up. */
+    /** The replica does not receive every write yet: it waits or is catching up. */
     OUT,
     /** The replica's process does not answer. */
     SILENT,
@@ -76,7 +76,6 @@ public record StoreStatus(
    */
   public record Replica(
       String node, Standing standing, long term, long index, long revision, long lag, long bytes) {
-    /** Whether the replica has reported its numbers. */
     public boolean hasReported() {
       return revision > 0;
     }
@@ -136,7 +135,6 @@ public record StoreStatus(
         store.attribute("closed-port"));
   }
 
-  /** Whether the replica waits for that reason. */
   public boolean waitsFor(String reason) {
     return waiting.filter(why -> why.reason.equals(reason)).isPresent();
   }

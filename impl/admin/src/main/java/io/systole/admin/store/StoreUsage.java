@@ -9,7 +9,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * The applications and leases that use the store. Access lists hide this, as it names keys.
+ * The applications and leases that use the store. Users with access lists may not read this,
+ * because it names keys.
  *
  * @param applications the 64 largest applications
  * @param leases the 64 shortest leases that hold keys, one per duration and folder
@@ -23,7 +24,7 @@ public record StoreUsage(ImmutableList<Application> applications, ImmutableList<
    */
   public record Application(String prefix, long bytes, long maxBytes, long historyBytes) {}
 
-  /** A lease with its first key. */
+  /** A lease, given by the first key that it holds and by its duration. */
   public record Held(String key, long seconds) {}
 
   public static StoreUsage of(ClusterClient client) throws AdminException {

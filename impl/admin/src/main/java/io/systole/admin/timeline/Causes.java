@@ -25,16 +25,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the event that caused each event. A decision names its operations, the duties that it
- * continues, and the changes in its input. Cause and effect are often recorded on different nodes,
- * so only the merged journal has both.
+ * Finds the event that caused each event. For that, each decision of the DC records its operations,
+ * the duties that it continues, and what has changed since the plan before. Cause and effect are
+ * often recorded on different nodes, so only the merged journal has both.
  */
 final class Causes {
 
-  /** Clean-ups are dated earlier by this, as the DC may record its reaction to one first. */
+  /** A clean-up is sorted this much earlier, since the DC's reaction may be recorded before it. */
   private static final Duration CLEANUP_LEAD = Duration.ofMillis(250);
 
-  /** The lists of {@link ClusterEvent.News}. */
+  /** The kinds of change on a node that {@link ClusterEvent.News} lists for a plan. */
   private enum Topic {
     JOINED,
     LEFT,
@@ -45,22 +45,25 @@ final class Causes {
 
   private final Map<String, String> causes = new HashMap<>();
 
-  /** By service, the last failure or loss that is not repaired, or the clean-up of it. */
+  /** By service, its last unrepaired failure or node loss, or the clean-up that cleared that. */
   private final Map<String, JournalEntry> ofService = new HashMap<>();
 
-  /** The last step towards the fencing of each node. */
+  /** By node, the last event on the way to its fencing, such as its loss or a fencing request. */
   private final Map<String, JournalEntry> ofNode = new HashMap<>();
 
-  /** The cause of the last decision about each service, and about each family. */
+  /** By service and by family, the event that caused the DC's last decision about it. */
   private final Map<String, JournalEntry> planned = new HashMap<>();
 
   private final Table<Topic, String, JournalEntry> news = HashBasedTable.create();
   private final NavigableMap<CibVersion, JournalEntry> changes = new TreeMap<>();
 
-  /** The decision for each step of a primitive that has not ended. */
+  /** By primitive and step, the decision that planned the step. It is removed when that ends. */
   private final Table<String, Step, JournalEntry> steps = HashBasedTable.create();
 
-  /** The decision of each primitive's last step. The next map has decisions without steps. */
+  /**
+   * By primitive, the decision behind its last operation. {@code withoutBasis} has the decisions
+   * that were recorded without steps.
+   */
   private final Map<String, JournalEntry> followed = new HashMap<>();
 
   private final Map<String, JournalEntry> withoutBasis = new HashMap<>();
@@ -169,7 +172,10 @@ final class Causes {
     }
   }
 
-  /** Whether a task ends a failure's role as a cause. The ledger's duties then carry it on. */
+  /**
+   * Whether the success of {@code task} repairs a failure or loss, so that it no longer counts as
+   * the cause of new decisions. The rest of the recovery is traced through the ledger's duties.
+   */
   private static boolean isRepaired(JournalEntry trouble, Task task) {
     List<Interruption> lost =
         switch (trouble.event()) {
@@ -196,7 +202,7 @@ final class Causes {
     Optional<JournalEntry> decision =
         Optional.ofNullable(steps.remove(id, new Step(operation.operation(), operation.node())));
     followed.compute(id, (_, _) -> decision.orElse(null));
-    // Older versions do not record a decision that was already in their previous plan.
+    // Older versions record a repeated decision only once, so guess the cause.
     return decision.or(() ->
         newest(
             Stream.concat(
@@ -209,7 +215,7 @@ final class Causes {
     Map<String, JournalEntry> earlier = new HashMap<>();
     for (JournalEntry entry : plan) {
       own(entry).ifPresent(one -> troubles.merge(family(entry), one, Causes::newer));
-      // Look up by service too: a family changes with the resources on its remote nodes.
+      // Find the earlier cause by service too: a family's members change with its remote nodes.
       names(entry)
           .flatMap(name -> Stream.ofNullable(planned.get(name)))
           .forEach(one -> earlier.merge(family(entry), one, Causes::newer));
@@ -222,7 +228,7 @@ final class Causes {
                       own(entry).or(() -> Optional.ofNullable(troubles.get(family))).stream(),
                       basis(entry).stream().flatMap(basis -> events(basis.news()))))
               .or(() -> basis(entry).filter(Basis::owed).map(_ -> earlier.get(family)))
-              // A recovery may take the capacity that another family has used.
+              // Else blame any failure in this plan: its recovery may take this family's capacity.
               .or(() -> newest(troubles.values().stream()));
       link(entry, cause);
       names(entry).forEach(name -> planned.compute(name, (_, _) -> cause.orElse(null)));
@@ -247,7 +253,10 @@ final class Causes {
     }
   }
 
-  /** The failure or loss of the decision's service; for a node, its loss or a failure on it. */
+  /**
+   * The failure or node loss that hit the decision's service. For a decision about a node, the loss
+   * of that node or a failure on it.
+   */
   private Optional<JournalEntry> own(JournalEntry entry) {
     Decided decided = (Decided) entry.event();
     if (!decided.service().isEmpty()) {
@@ -296,7 +305,7 @@ final class Causes {
     return basis(decision).map(Basis::family).orElse("");
   }
 
-  /** The DC may ask for the fencing of a lost node before it has a plan. */
+  /** Whether an event is a fencing request, which the DC may send before it has a plan. */
   private static boolean isRequest(@Nullable JournalEntry entry) {
     return entry != null && entry.event() instanceof ClusterEvent.FencingRequested;
   }

@@ -44,7 +44,10 @@ final class EventMerger {
     return new JournalEntry(id, one.time(), one.node(), one.role(), one.event());
   }
 
-  /** The operations that an older version recorded without an id, so copies cannot match. */
+  /**
+   * The operations that an older version recorded without an id. Their copies from the CIB cannot
+   * be matched with them, and are dropped.
+   */
   private static Set<List<String>> unnamedOperations(List<JournalEntry> entries) {
     Set<String> newer =
         entries.stream()
@@ -66,7 +69,10 @@ final class EventMerger {
     return List.of(ended.resource(), ended.node(), ended.operation());
   }
 
-  /** The key of equal records. A loss is keyed by view, since nodes may differ on its epoch. */
+  /**
+   * The key under which the records of one event are merged. For a node's loss it is the view and
+   * the node, since the recording nodes may disagree on the epoch.
+   */
   private static String key(JournalEntry entry) {
     return entry.event() instanceof ClusterEvent.NodeLeft left
         ? left.view() + " " + left.node()
@@ -85,7 +91,10 @@ final class EventMerger {
     return at(time, one);
   }
 
-  /** Merges records. View ids repeat after a full stop, so a node's second record is new. */
+  /**
+   * Merges the records that have one key. View ids repeat after all nodes were stopped, so a second
+   * record of a view or loss from the same node is a new event.
+   */
   private static List<JournalEntry> occurrences(List<JournalEntry> records) {
     List<JournalEntry> found = new ArrayList<>();
     Set<String> recorders = new HashSet<>();

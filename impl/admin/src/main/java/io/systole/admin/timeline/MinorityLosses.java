@@ -15,7 +15,7 @@ final class MinorityLosses {
 
   private MinorityLosses() {}
 
-  /** The ids of losses that were recorded by a node which the nodes with quorum had lost. */
+  /** The ids of node losses seen without quorum, by a node that the others lost at that time. */
   static Set<String> seenFromMinority(List<JournalEntry> entries) {
     List<JournalEntry> withQuorum = losses(entries, true);
     return losses(entries, false).stream()

@@ -72,7 +72,7 @@ final class NodeJournals {
         .build();
   }
 
-  /** The daemons hide the secrets that they know. This learns others that a text may repeat. */
+  /** Learns the secrets to mask in event texts, in case the daemons did not know them all. */
   private void learnSecrets() throws AdminException {
     Path folder = Secrets.of(session.configuration()).folder();
     if (Files.isReadable(folder)) {
@@ -153,7 +153,10 @@ final class NodeJournals {
     gaps.add(new Timeline.Gap(node, "its older events are left out, since they exceed --max-size"));
   }
 
-  /** Adds the newest entries that fit. Returns the remaining space; negative on overflow. */
+  /**
+   * Adds the newest entries of a journal that fit into {@code room} characters. Returns the room
+   * that is left, which is negative if some entries did not fit.
+   */
   private long add(Element journal, long room) {
     long left = room;
     List<JournalEntry> fitting = new ArrayList<>();

@@ -26,12 +26,12 @@ public record Selection(
     return nodes.isEmpty() ? session.members() : nodes;
   }
 
-  /** The most bytes that one node's part may have. */
+  /** The most bytes that may be collected from one node. */
   public long share(Session session) throws AdminException {
     return Math.min(MAX_PER_NODE, maxBytes / Math.max(1, names(session).size()));
   }
 
-  /** The options with which another node prints its part. */
+  /** The command line options that make another node print its own data for this selection. */
   public String partOptions(Session session) throws AdminException {
     return "--part -S --max-size "
         + share(session) / 1e6

@@ -12,7 +12,7 @@ public final class StepTexts {
 
   private static final String ROLE = "(?:(Promoted|Unpromoted|Started|Stopped|Unknown) )?";
 
-  /** The groups: verb, resource, role, node, next role, next node, role of a move, rest. */
+  /** Captures verb, resource, role, node, next role, next node, role of a move, and the rest. */
   private static final Pattern STEP =
       Pattern.compile(
           "(\\S+) (\\S+) \\( "

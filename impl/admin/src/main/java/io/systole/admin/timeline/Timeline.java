@@ -101,7 +101,7 @@ public record Timeline(ImmutableList<Event> events, ImmutableList<Gap> gaps) {
                 .toList());
   }
 
-  /** Within one millisecond, the end of an operation comes before the plan that it causes. */
+  /** Sorts decisions last within a millisecond, after the operation results that caused them. */
   private static int rank(JournalEntry entry) {
     return entry.event() instanceof ClusterEvent.Decided ? 1 : 0;
   }

@@ -22,10 +22,10 @@ final class TotalLosses {
   private TotalLosses() {}
 
   /**
-   * A period in which a node is known to have taken part.
+   * A period in which a node is known to have been running.
    *
    * @param start the node's start; empty if that precedes the journal
-   * @param afterLoss the node's next start, if that start found this run unfinished
+   * @param afterLoss the node's next start, if the node did not shut down cleanly
    */
   private record Run(Optional<JournalEntry> start, Instant end, Optional<NodeStarted> afterLoss) {
 
@@ -51,7 +51,7 @@ final class TotalLosses {
         Instant lastSign = last.get().end();
         last.get()
             .afterLoss()
-            // A surviving node whose journal was not read has kept the cluster running.
+            // Not a total loss if a survivor's journal is unread: that node kept the cluster up.
             .filter(start -> read.containsAll(start.survivors()))
             .map(start -> loss(lastSign, start, run.start().orElseThrow()))
             .ifPresent(loss -> losses.add(EventMerger.unique(loss, ids)));
@@ -63,7 +63,7 @@ final class TotalLosses {
     return losses;
   }
 
-  /** The nodes that were lost together know the same epoch, so the id needs only one of them. */
+  /** The event "all nodes were lost". Its id has the last epoch, which all lost nodes share. */
   private static JournalEntry loss(Instant lastSign, NodeStarted ofLost, JournalEntry first) {
     return new JournalEntry(
         "all-lost-in-" + ofLost.lastRun().orElseThrow().epoch(),
@@ -73,7 +73,7 @@ final class TotalLosses {
         new ClusterEvent.AllNodesLost(lastSign, ofLost.needed()));
   }
 
-  /** The runs of all nodes, sorted by their beginning. */
+  /** The periods in which each node was running, sorted by their beginning. */
   private static List<Run> runs(List<JournalEntry> records, List<JournalEntry> events) {
     List<JournalEntry> signs = new ArrayList<>();
     events.stream().filter(one -> one.event() instanceof NodeStarted).forEach(signs::add);
@@ -89,7 +89,7 @@ final class TotalLosses {
         open.put(one.node(), new Run(Optional.of(one), one.time(), Optional.empty()));
         stopping.remove(one.node());
       } else {
-        // A run ends when its shutdown begins, so it does not outlast the nodes that saw it leave.
+        // End the period when the shutdown begins, so it does not outlast nodes that saw it leave.
         Instant end = stopping.getOrDefault(one.node(), one.time());
         open.put(one.node(), new Run(run.flatMap(Run::start), end, Optional.empty()));
         if (one.event() instanceof ClusterEvent.NodeStopping) {
@@ -106,7 +106,7 @@ final class TotalLosses {
     return next.lastRun()
         .map(lost -> {
           Instant sign = Comparators.max(lost.lastSign(), run.map(Run::end).orElse(Instant.MIN));
-          // A clock may be behind after a boot.
+          // End the period before the next start, even if the clock was behind after the boot.
           Instant end = Comparators.min(sign, next.since().minusMillis(1));
           return new Run(run.flatMap(Run::start), end, Optional.of(next));
         })

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The actions of a graph that bring a service up or give it new values. */
+/** Finds the starts, incoming migrations and reloads in a transition graph. */
 final class Activations {
 
   private static final ImmutableSet<Task> TASKS =
@@ -43,7 +43,7 @@ final class Activations {
     return byPlace.containsKey(new Place(primitive.nameOnNodes(), node.name()));
   }
 
-  /** The configured ids of the primitives that the plan activates or promotes before this one. */
+  /** The configured ids of the primitives whose start, reload or promotion this one waits for. */
   List<String> before(Resource primitive, Node node) {
     Synapse own = byPlace.get(new Place(primitive.nameOnNodes(), node.name()));
     if (own == null) {
@@ -66,7 +66,7 @@ final class Activations {
         .toList();
   }
 
-  /** The primitive of an action, except a fence device, on which no agent's check depends. */
+  /** The id of an action's primitive. Empty for a fence device: no agent's check needs one. */
   private static Optional<String> service(Element action) {
     return action
         .child("primitive")

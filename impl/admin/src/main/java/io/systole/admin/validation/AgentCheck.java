@@ -6,14 +6,14 @@ public enum AgentCheck {
   NONE,
   /** Each rejection is a warning. */
   WARNS,
-  /** A rejection refuses the action if a running resource would get the values. */
+  /** The action fails if an agent rejects values that a running resource would get. */
   REFUSES;
 
   public static AgentCheck unless(boolean forced) {
     return forced ? WARNS : REFUSES;
   }
 
-  /** The check for two actions in one change. If either is forced, the whole change is. */
+  /** Combines the checks of two actions in one change. If either only warns, the result does. */
   public AgentCheck and(AgentCheck other) {
     return this == NONE || other == WARNS ? other : this;
   }

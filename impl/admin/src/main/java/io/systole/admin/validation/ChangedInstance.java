@@ -80,14 +80,14 @@ record ChangedInstance(
   }
 
   /**
-   * Whether a rejection can refuse the change. The agent checks the node as it is now, so the start
-   * must not depend on anything that the plan starts first.
+   * Whether the change fails if the agent rejects these values. That needs a running resource whose
+   * restart waits for no other start, because the agent checks the node as it is now.
    */
   boolean isDecisive() {
     return restarts && awaited.isEmpty();
   }
 
-  /** The call that checks some values; empty if no cluster node reaches the node now. */
+  /** The {@code validate-all} call for these values; empty if the node is not reachable now. */
   Optional<ValidationCall> call(Values values) {
     Map<String, String> all = new HashMap<>();
     // OCF 1.1: at this level the agent also looks at the machine.
@@ -107,7 +107,7 @@ record ChangedInstance(
                 ImmutableSortedMap.copyOf(all)));
   }
 
-  /** The parameters with a new value that the agent must not see in a preview. */
+  /** The changed parameters that are not validated, since the agent would change files for it. */
   List<String> withheld() {
     return SideEffects.of(wanted.agent()).unchecked().stream()
         .filter(name ->
@@ -137,7 +137,7 @@ record ChangedInstance(
         && nodes.stream().allMatch(node -> node.online() && !node.unclean());
   }
 
-  /** The node for the check. Of a clone that runs nowhere, only the first instance has one. */
+  /** The node on which to validate a primitive. A stopped clone is validated only once. */
   private static Optional<Node> place(Plan plan, Resource primitive) {
     Node assigned = plan.assignment().node(primitive);
     if (assigned != null) {
@@ -155,7 +155,7 @@ record ChangedInstance(
     return standsForAll ? likeliestNode(plan, primitive) : Optional.empty();
   }
 
-  /** The node of the primitive or of its group, or else the node that the primitive prefers. */
+  /** A node on which the primitive or its group runs, or else the allowed node that it prefers. */
   private static Optional<Node> likeliestNode(Plan plan, Resource primitive) {
     Scores scores = plan.preferences().scores(primitive);
     Stream<Node> used =

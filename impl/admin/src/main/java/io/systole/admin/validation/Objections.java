@@ -24,9 +24,10 @@ public record Objections(ImmutableList<String> refusals, ImmutableList<String> w
   public static final Objections NONE = new Objections(ImmutableList.of(), ImmutableList.of());
 
   /**
-   * With these exit codes an agent states that a start has to fail. Source: OCF Resource Agent API
-   * 1.1. Some agents always return another error, so such an error counts only if the present
-   * values pass.
+   * The exit codes with which an agent states that a start has to fail. Some agents always return
+   * some other error, so any other code counts only if the resource's present values pass.
+   *
+   * <p>Source: OCF Resource Agent API 1.1.
    */
   private static final ImmutableSet<Integer> DEFINITE =
       ImmutableSet.of(
@@ -85,7 +86,7 @@ public record Objections(ImmutableList<String> refusals, ImmutableList<String> w
     return new Objections(refusals.all(), warnings.all());
   }
 
-  /** The warnings of an action. Fails if the action is refused. */
+  /** All objections as warnings. Fails instead if {@code check} refuses rejected values. */
   public ImmutableList<String> judged(AgentCheck check) throws AdminException {
     if (check == AgentCheck.REFUSES && !refusals.isEmpty()) {
       throw new AdminException(

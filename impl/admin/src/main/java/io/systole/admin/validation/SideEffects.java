@@ -5,8 +5,8 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.kernel.AgentName;
 
 /**
- * Keeps an agent's {@code validate-all} from changing the files of a running service. An agent's
- * changes of the cluster need no entry here, because the commands drop them.
+ * Keeps an agent's {@code validate-all} from changing the files of a running service. Changes to
+ * the CIB or to attributes need no entry here, because the commands drop them in a preview.
  *
  * @param replaced the parameter values that make the agent skip its harmful part
  * @param unchecked the parameters that only the skipped part checks

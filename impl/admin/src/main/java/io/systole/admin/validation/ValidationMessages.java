@@ -13,12 +13,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Words the results of agents' checks without hidden names and values, and merges equal ones. */
+/**
+ * Turns agents' validation results into sentences without hidden names and values. Equal results
+ * from several nodes share one sentence.
+ */
 final class ValidationMessages {
 
   private final Visibility visibility;
 
-  /** The nodes of each sentence. */
+  /** For each sentence, the nodes that it applies to. */
   private final SetMultimap<Sentence, String> nodes = LinkedHashMultimap.create();
 
   private boolean leftOut;

@@ -16,7 +16,7 @@ final class ValidationRound {
 
   private final Map<ValidationCall, ValidationResult> results = new HashMap<>();
 
-  /** Runs the first {@link ValidationCall#MAX_CALLS} of the calls. */
+  /** Runs the distinct calls in {@code wanted}, but at most {@link ValidationCall#MAX_CALLS}. */
   ValidationRound(CibQuestions.Controller controller, List<ValidationCall> wanted) {
     List<ValidationCall> calls =
         wanted.stream().distinct().limit(ValidationCall.MAX_CALLS).toList();
@@ -37,7 +37,7 @@ final class ValidationRound {
     }
   }
 
-  /** The result of a call; empty if the call exceeded the limit and did not run. */
+  /** The result of a call; empty if it did not run because there were too many calls. */
   Optional<ValidationResult> result(ValidationCall call) {
     return Optional.ofNullable(results.get(call));
   }

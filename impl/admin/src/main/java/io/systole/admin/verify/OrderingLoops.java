@@ -29,7 +29,7 @@ public final class OrderingLoops {
   private static final ImmutableList<Task> TASKS =
       ImmutableList.of(Task.START, Task.PROMOTE, Task.DEMOTE, Task.STOP);
 
-  /** The beginning or the end of a task. All instances of a resource share it. */
+  /** A vertex of the wait graph: the beginning or end of a task, for all instances together. */
   private record Point(String resource, String task, boolean end) {}
 
   private final MutableGraph<Point> waits = GraphBuilder.directed().allowsSelfLoops(true).build();
@@ -102,7 +102,7 @@ public final class OrderingLoops {
     }
   }
 
-  /** Removes the points that wait for no loop, so a configuration without loops needs no search. */
+  /** Removes the vertices that are neither on a loop nor behind one, to shorten the search. */
   private void prune() {
     Deque<Point> open = new ArrayDeque<>(waits.nodes());
     while (!open.isEmpty()) {

@@ -40,7 +40,6 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
     }
   }
 
-  /** Verifies a parsed document. */
   public static Verdict of(String file, Element document, boolean schemaOnly) {
     String schema = document.attribute("validate-with", "");
     ImmutableList<Finding> byGrammar = CibSchemas.shared().judge(document);

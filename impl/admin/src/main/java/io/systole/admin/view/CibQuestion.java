@@ -18,7 +18,7 @@ public interface CibQuestion<R> {
 
   R answer(CibView view) throws AdminException;
 
-  /** Answers with access to the nodes through a controller. Most questions need only the CIB. */
+  /** Answers a question that has to ask the nodes. By default the controller is not used. */
   default R answer(CibView view, CibQuestions.Controller controller) throws AdminException {
     return answer(view);
   }

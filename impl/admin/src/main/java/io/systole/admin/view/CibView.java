@@ -69,7 +69,7 @@ public final class CibView {
     }
   }
 
-  /** The same user's view of a simulated CIB. */
+  /** The view that the same user has of another CIB, such as the result of a simulation. */
   public CibView on(Element other) throws AdminException {
     try {
       return user.isEmpty() ? of(other) : of(Cib.of(other), user.get());

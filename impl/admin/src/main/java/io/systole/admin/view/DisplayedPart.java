@@ -34,7 +34,7 @@ public record DisplayedPart(Element cib) {
     if (maintenance != own.options().is(ClusterOption.MAINTENANCE_MODE)) {
       part = withOption(part, "maintenance-mode", maintenance);
     }
-    // The option stays hidden unless the state of a node reveals it.
+    // Reveal fencing-enabled only if a node would otherwise be shown in the wrong state.
     if (own.nodes().stream()
         .anyMatch(node ->
             Stream.ofNullable(whole.node(node.name()))
@@ -44,7 +44,7 @@ public record DisplayedPart(Element cib) {
     return new DisplayedPart(part);
   }
 
-  /** Asks for the CIB from which Pacemaker's display of the status is drawn. */
+  /** Asks for the user's part of the CIB, adjusted for Pacemaker's status display. */
   public record Displayed() implements CibQuestion<DisplayedPart> {
     @Override
     public Class<DisplayedPart> result() {

@@ -35,7 +35,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Finds the parts of the CIB that an edit affects although its user cannot see them. The CIB
+ * Protects the parts of the CIB that are hidden from a user against that user's edits. The CIB
  * manager computes this, because it has the whole CIB.
  *
  * @param shared the ids of visible elements to which hidden elements refer
@@ -99,7 +99,7 @@ public record HiddenParts(Set<String> shared) {
             .filter(one -> CibFragments.isResource(one) && !one.id().equals(id))
             .toList();
     for (Element member : members) {
-      // The edit overrules the sets that a visible member gets from a template or reference.
+      // Skip a visible member's template and id-refs, since the edit overrules their values.
       boolean hidden = seen.find(member.id()) == null;
       UnaryOperator<Element> resolved = hidden ? whole::resolve : one -> one;
       if ((hidden ? whole.withTemplate(member) : member)
@@ -114,7 +114,7 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /** Fails if the author of a visible part is hidden: applying a file would delete that part. */
+  /** Fails if the user cannot see that a program owns a part: {@code apply} would delete it. */
   public static void checkAuthors(CibView view) throws AdminException {
     if (Authors.areHidden(view.whole(), view.visibility().seen())) {
       throw refusal(
@@ -136,7 +136,7 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /** Fails if a new meta-attribute would not take effect for all members of a resource. */
+  /** A question that fails if a member's hidden value would overrule this new meta-attribute. */
   public record Throughout(String id, String name, String value)
       implements CibQuestion<Visibility.Extent> {
     @Override
@@ -151,7 +151,7 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /** Fails if the caller cannot see which parts of the configuration programs have written. */
+  /** A question that fails if the caller cannot see which configuration parts programs own. */
   public record Owners() implements CibQuestion<Visibility.Extent> {
     @Override
     public Class<Visibility.Extent> result() {
@@ -165,7 +165,7 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /** Fails if a resource would lose a hidden value, as by leaving its group or clone. */
+  /** Fails if a resource would lose a setting hidden from the user, as on leaving its group. */
   private static void keepInherited(CibView before, CibView after) throws AdminException {
     References seen = References.of(before.visibility().seen());
     SetMultimap<String, String> hidden = names(before.whole(), id -> seen.find(id) == null);
@@ -180,7 +180,7 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /** By primitive, the names of own and inherited settings whose pair id matches {@code ids}. */
+  /** By primitive, the names of its own and inherited {@code <nvpair>}s with a matching id. */
   private static SetMultimap<String, String> names(Element cib, Predicate<String> ids) {
     SetMultimap<String, String> found = LinkedHashMultimap.create();
     References references = References.of(cib);
@@ -210,7 +210,8 @@ public record HiddenParts(Set<String> shared) {
   }
 
   /**
-   * No hidden value is compared. Otherwise a refusal could confirm a user's guess of that value.
+   * Fails if a new setting replaces a secret, or is overruled by a hidden one. The values are not
+   * compared, since a refusal could then confirm a user's guess of the hidden value.
    */
   private static void check(Setting written, EffectiveSettings before, boolean overruled)
       throws AdminException {
@@ -237,7 +238,7 @@ public record HiddenParts(Set<String> shared) {
         Kind.NOT_ALLOWED, problem, "Nothing was changed. Ask an administrator.");
   }
 
-  /** The hidden primitives of the services to which some primitives belong. */
+  /** The primitives hidden from the user that are in the same services as {@code primitives}. */
   public static Set<String> membersBeside(CibView view, Set<String> primitives) {
     return Services.present(view.whole()).resources().stream()
         .filter(one -> primitives.contains(one.configId()))

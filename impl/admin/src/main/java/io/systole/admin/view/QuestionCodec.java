@@ -21,7 +21,6 @@ public final class QuestionCodec {
     return question.asksAgents() ? written.with(CibQuestions.ASKS_AGENTS, "true") : written;
   }
 
-  /** Reads a question of one of the known classes. */
   public static CibQuestion<?> read(Element message, List<Class<? extends CibQuestion<?>>> known)
       throws AdminException {
     Element content = content(message);

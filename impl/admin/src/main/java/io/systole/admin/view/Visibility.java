@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The names and states of a CIB that a user may not learn, found by comparing it with the user's
- * part.
+ * The names and states that access lists hide from a user. They are found by comparing the whole
+ * CIB with the part that the user may read.
  */
 public final class Visibility {
 
@@ -47,10 +47,10 @@ public final class Visibility {
 
   private final Map<String, Element> readable = new HashMap<>();
 
-  /** How much a user may read, the least first. */
+  /** How much of the CIB a user may read, in rising order. */
   public enum Extent {
     PART,
-    /** Nothing is hidden but secrets, alerts and access lists. */
+    /** The user may read everything except, possibly, secrets, alerts and access lists. */
     CLUSTER,
     ALL
   }
@@ -77,7 +77,7 @@ public final class Visibility {
     return visibility;
   }
 
-  /** The refusal of a result that cannot be filtered. */
+  /** The error for a request, such as "a switchover", whose result cannot be filtered. */
   public static AdminException refusal(String result) {
     return new AdminException(
         AdminException.Kind.NOT_ALLOWED, result + " needs the right to read the whole CIB", "");
@@ -91,7 +91,7 @@ public final class Visibility {
       both.hiddenStates.addAll(side.hiddenStates);
       both.readable.putAll(side.readable);
     }
-    // A resource that the user deletes keeps its name in the plan.
+    // A name that was visible before stays visible, even if the change deletes its resource.
     both.hiddenNames.removeIf(name -> readable.containsKey(name) && shows(name));
     return both;
   }
@@ -124,7 +124,7 @@ public final class Visibility {
     return shows(name) ? name : HIDDEN;
   }
 
-  /** Masks hidden names in a scheduler's text, and scores too if a hidden part may set them. */
+  /** Masks hidden names in a text from the scheduler, and all numbers, which may be scores. */
   public String text(String text) {
     return showsCluster()
         ? text
@@ -152,7 +152,7 @@ public final class Visibility {
     Set<String> recorded =
         values(parts(seen, "status").filter(one -> one.is("lrm_resource")), "id");
     for (Resource resource : state.resources()) {
-      // The scheduler derives the parts of a bundle and the connection to a guest node.
+      // A bundle's part or a guest's connection is as visible as the resource it derives from.
       String source =
           (configured.contains(resource.configId())
                   ? resource

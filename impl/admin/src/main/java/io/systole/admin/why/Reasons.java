@@ -70,7 +70,7 @@ public record Reasons(
     return of(new Basis(plan, all, _ -> true), name, onNode);
   }
 
-  /** Asks about the session's CIB. */
+  /** Explains a resource or node of the session's CIB, together with its current problems. */
   public static Reasons ask(Session session, String name, Optional<String> onNode, Origin origin)
       throws AdminException {
     Reasons reasons =
@@ -140,10 +140,10 @@ public record Reasons(
         .orElse("an instance of " + id);
   }
 
-  /** The sources of an answer, and the primitives that it may describe. */
+  /** The inputs of an explanation. {@code described} selects the primitives it may describe. */
   public record Basis(Plan plan, Progress progress, Predicate<Resource> described) {}
 
-  /** Answers from a basis, and describes only the primitives that the basis allows. */
+  /** Explains a resource, or else a node. Only the primitives that the basis selects appear. */
   public static Reasons of(Basis basis, String name, Optional<String> onNode)
       throws AdminException {
     Plan plan = basis.plan();
