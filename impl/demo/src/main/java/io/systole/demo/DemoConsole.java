@@ -22,7 +22,7 @@ final class DemoConsole implements AutoCloseable {
   /** The time for a person to look at the healthy cluster before the failover. */
   private static final Duration LOOKING = Duration.ofSeconds(5);
 
-  /** Limited to warnings, or logins would be logged between the lines of the demonstration. */
+  /** The console's logger. It is limited to warnings, so that logins do not clutter the output. */
   private static final Logger LOG = Logger.getLogger(Console.class.getPackageName());
 
   private final Terminal terminal;

@@ -135,7 +135,7 @@ final class Failover {
 
   private boolean report(Phases phases, ServiceClient users) throws IOException {
     terminal.line("");
-    // The phases are sorted, since the status may show the loss only after the fencing.
+    // Sort the phases by time: the status may show the node as lost only after its fencing.
     Stream.of(
             Map.entry("loss noticed", phases.noticed()),
             Map.entry("fenced", phases.fenced()),

@@ -44,7 +44,7 @@ final class LiveView {
       for (LocalNode node : cluster.layout().nodes()) {
         show(node);
       }
-      // Pause before the first node is asked again.
+      // All nodes have been tried. Pause before starting again with the first node.
       boolean _ = never.await(BETWEEN_NODES_MILLIS, TimeUnit.MILLISECONDS);
     }
   }

@@ -19,11 +19,7 @@ final class OutageMeter {
    */
   record Request(long asked, long ended, Optional<String> node) {}
 
-  /**
-   * The node that lost its power.
-   *
-   * @param at the time of the power cut
-   */
+  /** A power cut of the node that runs the service, and its time. */
   private record Loss(String node, long at) {}
 
   private Optional<Loss> loss = Optional.empty();
@@ -47,12 +43,16 @@ final class OutageMeter {
     if (!isAfterLoss(request)) {
       lastBefore = Optional.of(Math.max(request.ended(), lastBefore.orElse(request.ended())));
     } else if (firstAfter.isEmpty() && !request.node().equals(loss.map(Loss::node))) {
-      // The lost node's last answers may arrive late: only another node's answer ends the outage.
+      // Answers that the node sent before its power cut may arrive late. So only an answer from a
+      // different node ends the outage.
       firstAfter = Optional.of(request);
     }
   }
 
-  /** A request that was sent during the outage counts for it, even if it fails later. */
+  /**
+   * Counts a failed request. If it was sent during the outage, it counts as caused by the outage,
+   * even if it fails after the outage has ended.
+   */
   private void addFailure(Request request) {
     if (isAfterLoss(request) && firstAfter.filter(end -> request.asked() > end.ended()).isEmpty()) {
       failedInOutage++;
@@ -65,14 +65,14 @@ final class OutageMeter {
     return loss.filter(lost -> request.ended() > lost.at()).isPresent();
   }
 
-  /** The first answer of another node after the loss. */
+  /** The first request that was answered after the power cut, by a node that kept its power. */
   Optional<Request> recovery() {
     return firstAfter;
   }
 
   /**
-   * The time from the last answer before the loss to the first answer of another node; empty while
-   * no other node has answered. If nothing was answered before, it begins with the loss.
+   * The length of the outage; empty while it lasts. It begins with the last answer before the power
+   * cut, or with the cut if there was no answer. It ends with {@code recovery()}.
    */
   Optional<Duration> outage() {
     return firstAfter.flatMap(end ->
@@ -81,7 +81,6 @@ final class OutageMeter {
             .map(begin -> Duration.ofNanos(end.ended() - begin)));
   }
 
-  /** The number of requests that any node answered. */
   int answered() {
     return answered;
   }

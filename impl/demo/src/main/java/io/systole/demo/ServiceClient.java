@@ -22,7 +22,7 @@ final class ServiceClient implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(20);
   private static final Duration PATIENCE = Duration.ofMillis(500);
 
-  /** The service's answer: the agent {@code ocf:systole:HttpService} names the node. */
+  /** The response of {@code ocf:systole:HttpService}. The group is the answering node. */
   private static final Pattern ANSWER = Pattern.compile("resource=\\S+ node=(\\S+)\\s*");
 
   private final HttpClient http;

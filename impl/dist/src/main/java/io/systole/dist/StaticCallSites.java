@@ -39,7 +39,10 @@ public final class StaticCallSites {
 
   private StaticCallSites() {}
 
-  /** Rewrites Systole's jars in a folder. The class path needs another copy of their classes. */
+  /**
+   * Rewrites Systole's jars in the given folder. This program's own class path must have another
+   * copy of the classes in those jars.
+   */
   public static void main(String[] arguments) throws IOException {
     List<Path> jars;
     try (Stream<Path> all = Files.list(Path.of(arguments[0]))) {

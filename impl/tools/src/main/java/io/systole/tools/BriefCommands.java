@@ -76,7 +76,8 @@ public final class BriefCommands implements HostedCommands {
             name ->
                 environment.getOrDefault(
                     name.equals(CibAccess.FILE_VARIABLE) ? COPY_OF_CIB_FILE : name, ""));
-    // Any command but crm_mon could change the copy of the CIB instead of the caller's file.
+    // The daemon has only a copy of the caller's CIB file, so changes would be lost. Only crm_mon
+    // is sure to change nothing.
     if (environment.containsKey(COPY_OF_CIB_FILE) && !arguments.getFirst().equals("crm_mon")) {
       return OptionalInt.empty();
     }
@@ -100,8 +101,8 @@ public final class BriefCommands implements HostedCommands {
   }
 
   /**
-   * Whether {@code --xml-text} is repeated. The relay may have turned a file into that option, and
-   * only the original arguments show the conflict.
+   * Whether {@code --xml-text} is repeated. The command relay may have turned a file argument into
+   * that option. The conflict must then be reported with the original arguments.
    */
   private static boolean hasTwoDocuments(CommandLine line) {
     return line.hasOption("xml-text") && line.getOptionValues("xml-text").length > 1;

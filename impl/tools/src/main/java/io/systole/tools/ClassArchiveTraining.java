@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class ClassArchiveTraining {
 
-  /** The longest wait for the node. It is long, since slow machines gain most from archives. */
+  /** The longest wait for the node to join. It is long: slow machines need the archives most. */
   private static final Duration LONGEST = Duration.ofMinutes(15);
 
   private static final Duration RETRY = Duration.ofMillis(200);
@@ -35,7 +35,7 @@ public final class ClassArchiveTraining {
           + "<op id='r1-monitor' name='monitor' interval='10s' timeout='20s'/></operations>"
           + "</primitive>";
 
-  /** The failover of a database needs promotions and notifications. */
+  /** A clone that loads the classes for promotions and notifications, as a database needs them. */
   private static final String CLONE =
       "<clone id='c1'><meta_attributes id='c1-meta'>"
           + "<nvpair id='c1-promotable' name='promotable' value='true'/>"
@@ -135,7 +135,7 @@ public final class ClassArchiveTraining {
     return simulated == ExitCode.OK ? Systole.rehearse(terminal, config) : simulated;
   }
 
-  /** A DC answers before it has written the node's entry, which a permanent attribute needs. */
+  /** Whether there is a DC, and the CIB lists the node. Permanent attributes need that entry. */
   private static boolean hasJoined(PacemakerCommands commands, String config) {
     return commands.run(List.of("crmadmin", "-D", "--config", config)) == ExitCode.OK
         && commands.run(List.of("cibadmin", "-Q", "--xpath", "//nodes/node", "--config", config))

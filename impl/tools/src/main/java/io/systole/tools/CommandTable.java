@@ -151,7 +151,6 @@ final class CommandTable {
     return byWords.buildOrThrow();
   }
 
-  /** All commands, sorted by words. */
   ImmutableSortedMap<String, Command> commands() {
     return all.get();
   }

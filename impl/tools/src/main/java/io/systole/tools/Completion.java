@@ -18,8 +18,9 @@ import org.apache.commons.cli.Options;
 final class Completion {
 
   /**
-   * Bash functions that complete names from the CIB, without shell expansion. Each list starts a
-   * JVM, so the next kind is listed only if no name matches. Fence devices are the last resort.
+   * Bash functions that complete names from the CIB, without shell expansion. Listing one kind of
+   * name, such as nodes, starts a JVM. So the next kind is listed only if no name matches. Fence
+   * devices are offered only if nothing else matches.
    */
   private static final String NAMES =
       """

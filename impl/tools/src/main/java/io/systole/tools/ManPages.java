@@ -24,7 +24,7 @@ public final class ManPages {
 
   private static final String MANUAL = ".PP\nThe manual is in /usr/share/doc/systole.\n";
 
-  /** The exit statuses of most commands. {@code OF_CHANGES} adds those of changes. */
+  /** The exit statuses on each command's page. Changing commands add {@code OF_CHANGES}. */
   private static final ImmutableList<ExitCode> OF_ALL =
       ImmutableList.of(
           ExitCode.OK,
@@ -157,7 +157,6 @@ public final class ManPages {
     return out.append(".SH SEE ALSO\n.BR systole (1)\n").toString();
   }
 
-  /** The manual page of the options that a CIB may set. */
   private static String cibOptions() {
     StringBuilder out =
         head("systole-cib-options", 7, "what a configuration may set, with defaults");

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** Secret keys that identify users until they expire. At a user's limit, the oldest is dropped. */
+/**
+ * Secret keys that identify users until the keys expire. If a user already has the most keys
+ * allowed, a new key replaces the user's oldest key.
+ */
 final class ExpiringKeys {
 
   private record Grant(User user, long begun, long used) {}

@@ -26,7 +26,7 @@ public final class Tokens {
   /** The version of the file's format. Version 1 stored no version number and no uids. */
   private static final String FORMAT = "2";
 
-  /** A token without its key. */
+  /** A token's attributes, without its secret key. */
   public record Token(String name, String user, boolean readOnly, Instant expires) {
 
     /** Parses a token. A token without a valid expiry time counts as expired. */
@@ -103,8 +103,8 @@ public final class Tokens {
   }
 
   /**
-   * Deletes the tokens whose user was removed or has another uid. A token from a file of format 1
-   * gets the user's current uid.
+   * Deletes the tokens whose user was removed or now has another uid. A token that was stored
+   * without a uid (file format 1) gets the user's current uid.
    */
   synchronized void follow(LocalUsers users) throws AdminException, IOException {
     Map<String, Stored> all = read();

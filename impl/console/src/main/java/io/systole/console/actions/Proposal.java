@@ -50,8 +50,9 @@ public record Proposal(Action<?> action, String command, boolean hasSecret) {
           "a read-only token may not preview a secret",
           "An empty difference would confirm the value.");
     }
-    // The usual basis is a digest that covers secrets, so a read-only token gets one without them.
-    // It is read before the preview, so it is never newer than the preview.
+    // The basis of a preview is a digest of the configuration, with its secrets. A read-only token
+    // gets a digest without secrets. That digest is computed first, so that it is never newer than
+    // the preview.
     Optional<String> open =
         request.isReadOnly()
             ? Optional.of(Preview.basisWithoutSecrets(request.session().cib().query("")))

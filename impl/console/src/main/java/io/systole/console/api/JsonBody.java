@@ -31,7 +31,7 @@ final class JsonBody {
 
   private JsonBody() {}
 
-  /** The edits of one change, and the basis of its preview. */
+  /** A batch request: its edits, and the field {@code basis} that their preview returned. */
   record Edits(List<Edit> edits, Fields basis) {}
 
   static Fields read(String body, ActionType action) throws AdminException {
@@ -79,7 +79,7 @@ final class JsonBody {
     return Fields.bounded(values.build());
   }
 
-  /** The fields of a preview request, or with {@code applied} of an apply request. */
+  /** The fields of a request to apply the action if {@code applied}, or else to preview it. */
   static List<ActionField> fields(ActionType action, boolean applied) {
     List<ActionField> fields = new ArrayList<>(action.fields());
     if (action.needsConfirmation()) {

@@ -14,7 +14,6 @@ import java.util.List;
  */
 record Question(String path, String command, List<String> parameters, Asker asker, boolean waits) {
 
-  /** Computes the result. */
   @FunctionalInterface
   interface Asker {
     Record ask(Request request) throws AdminException;

@@ -182,7 +182,7 @@ final class Questions {
       throw AdminException.usage(
           "a CIB has no section '" + name + "'", "It has " + CibSection.known() + ".");
     }
-    // The status may quote a secret, so the redaction first learns the configured secrets.
+    // The status may quote a secret. Redact the configuration first, to collect its secrets.
     Redaction redaction = new Redaction(_ -> false);
     Element _ = redaction.of(request.session().cib().query("configuration"));
     return new Section(redaction.of(request.session().cib().query(name)));

@@ -161,7 +161,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     response.headers().forEach(head.headers()::set);
     HttpUtil.setTransferEncodingChunked(head, true);
     HttpUtil.setKeepAlive(head, false);
-    // The source runs even if the client has gone, so that it can release its resources.
+    // Run the event source even if the client has gone, so that it releases its resources.
     var _ = channel.writeAndFlush(head);
     response.stream()
         .orElseThrow()

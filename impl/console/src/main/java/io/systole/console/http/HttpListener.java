@@ -65,7 +65,7 @@ public final class HttpListener implements AutoCloseable {
     channel = bound.channel();
   }
 
-  /** Begins to accept connections. The handler may block. */
+  /** Begins to accept connections. {@code requests} answers each request, and may block. */
   public void serve(Function<IncomingRequest, Response> requests) {
     handler = requests;
     channel.config().setAutoRead(true);

@@ -29,7 +29,7 @@ public final class Limits {
   public static final int MAX_REHEARSALS = 1;
   public static final Duration LONGEST_REHEARSAL = Duration.ofMinutes(2);
 
-  /** How long a trace waits for the calls of an agent. */
+  /** How long a request to trace a resource's agent waits for calls of that agent. */
   public static final Duration LONGEST_TRACE = Duration.ofSeconds(45);
 
   /** How long a request waits for its turn. */

@@ -98,7 +98,8 @@ final class ActionForm {
         Pairs.parse(lines(FURTHER + name))
             .forEach((key, value) -> values.put(name + "." + key, value));
       } else if (!asks() && !field.isArgument() && visit.value(name).isEmpty()) {
-        // A link omits the default choice, which the form sends. Both must give equal values.
+        // A link omits a field that has its default choice, but the form sends it. Fill the default
+        // in, so that the link and the form give the action equal values.
         field.choices().stream().findFirst().ifPresent(standard -> values.put(name, standard));
       } else {
         values.putAll(
@@ -306,7 +307,10 @@ final class ActionForm {
                 described("force"))));
   }
 
-  /** Whether a link has preset a setting: a link sends one setting, the form sends all. */
+  /**
+   * Whether a link has preset a setting with this prefix. A link sends exactly one setting, whereas
+   * a submitted form sends all settings.
+   */
   private boolean isGiven(String prefix) {
     return visit.fields().pairs(prefix).size() == 1;
   }

@@ -23,11 +23,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The page of one action: its form, then its difference, plan and command line, and then its
- * result. The form and the preview start from the result of any collected edits.
+ * The page of one action. It shows the action's form, then a preview (difference, plan and command
+ * line), and finally the result. If the user has collected edits, the form and the preview assume
+ * that those edits are applied.
  */
 final class ActionPage {
-  /** The field that names the button that was pressed. */
   static final String STEP = ChangeCards.STEP;
 
   static final String PREVIEW = "preview";
@@ -93,8 +93,8 @@ final class ActionPage {
   }
 
   /**
-   * The visit as it would be after the collected edits. If they no longer apply, they are ignored
-   * here; the preview and the page of collected edits show the reason.
+   * This page request, with the CIB as it would be after the collected edits. Edits that no longer
+   * apply are ignored here; the preview and the page of collected edits show the reason.
    */
   private PageRequest afterCollected() {
     try {
@@ -168,7 +168,8 @@ final class ActionPage {
           digest,
           together ? tag("div.buttons", attr("id", "apply"), buttons) : applyButton(buttons));
     } catch (AdminException e) {
-      // Only the combined edits have to be valid, so a further edit may repair this edit.
+      // If this edit makes the configuration invalid, it may still be collected. Only all collected
+      // edits together have to be valid, and a later edit may repair the error.
       boolean mendable = e.kind() == AdminException.Kind.CONFIGURATION;
       return all(
           cards.refusal(collected.isEmpty() ? e : obstacle.orElse(e)),

@@ -29,7 +29,10 @@ final class ChangeCards {
   /** The field with a digest of the previewed values. Only those values are applied. */
   static final String PREVIEWED = "previewed";
 
-  /** The digests' key. It stays in this process, so no digest confirms a guessed secret. */
+  /**
+   * The HMAC key for digests of edits. It never leaves this process, so nobody can check a guessed
+   * secret against a digest.
+   */
   private static final byte[] KEY = UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8);
 
   private final PageRequest visit;
@@ -38,7 +41,7 @@ final class ChangeCards {
     this.visit = visit;
   }
 
-  /** Whether a person has pressed this button of a form. */
+  /** Whether the request is a form that was submitted with the button {@code step}. */
   boolean pressed(String step) {
     return visit.value(STEP).equals(step) && visit.request().incoming().method().equals("POST");
   }
@@ -84,7 +87,10 @@ final class ChangeCards {
         tag("div.body", tag("pre", attr("id", "command"), command)));
   }
 
-  /** The Apply button, or the reason why there is none, beside the further buttons. */
+  /**
+   * A row with the Apply button and the {@code further} buttons. If the user may not apply the
+   * change, the row shows the reason and has no Apply button.
+   */
   Html apply(String selector, Html further) {
     String obstacle =
         !visit.isLive()

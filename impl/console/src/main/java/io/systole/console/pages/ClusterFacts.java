@@ -48,7 +48,10 @@ import java.util.stream.Stream;
 
 /** The facts that follow from one CIB, as one user sees it. Each fact is computed lazily. */
 final class ClusterFacts {
-  /** After a change all open pages need the same CIB, but each user with access lists another. */
+  /**
+   * The most CIBs whose facts are cached. After a change, all open pages need the same CIB, but
+   * each user with access lists sees a different part of it.
+   */
   private static final int MAX_KEPT = 8;
 
   /** Rules depend on the time, so the facts of an unchanged CIB expire too. */
@@ -165,7 +168,10 @@ final class ClusterFacts {
     return redaction.of(text);
   }
 
-  /** Whether more than secrets, alerts and access lists is hidden from the user. */
+  /**
+   * Whether access lists hide anything from the user besides secrets, alerts and the access lists
+   * themselves.
+   */
   boolean isPartial() {
     return !visibility.showsCluster();
   }
@@ -195,7 +201,10 @@ final class ClusterFacts {
     return states.get();
   }
 
-  /** The user's part of the cluster. Use it to read values, but not for states or plans. */
+  /**
+   * The cluster as read from the user's part of the CIB. Use it only to read values: states and
+   * plans have to be computed from the whole CIB.
+   */
   ClusterState cluster() {
     return cluster.get();
   }
@@ -205,7 +214,10 @@ final class ClusterFacts {
         .reasons(explained.get(), Progress.NONE, name, Optional.empty());
   }
 
-  /** The cluster's problems, with those that the daemons report if they answer the user. */
+  /**
+   * The problems that the CIB shows. On a running cluster, it adds the problems that the daemons
+   * report, unless they refuse this user.
+   */
   List<Problem> problems(PageRequest visit) {
     if (!visit.isLive() || !hasStatus()) {
       return report().problems();

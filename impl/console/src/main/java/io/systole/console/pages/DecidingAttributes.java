@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The card of the node attributes that place a service: those that its location rules read, and
- * those that its agents set. Only this card shows that a node has lost its gateway or its data.
+ * The card with the node attributes that decide where a service runs: those that its location rules
+ * read, and those that its agents set. No other card shows that a node has lost its gateway or its
+ * data.
  */
 final class DecidingAttributes {
   private static final int MAX_NAMES = 4;

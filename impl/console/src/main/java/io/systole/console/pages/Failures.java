@@ -30,7 +30,10 @@ final class Failures {
 
   private static final long MAX_BYTES = 2_000_000;
 
-  /** A margin: the CIB has a failure's time in seconds, perhaps that of the operation's begin. */
+  /**
+   * The search in the journal begins this long before a failure's time in the CIB. That time is in
+   * whole seconds, and may be the time at which the operation began.
+   */
   private static final Duration EARLIER = Duration.ofSeconds(1);
 
   private static final Duration LATER = Duration.ofDays(1);

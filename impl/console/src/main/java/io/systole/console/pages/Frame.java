@@ -144,8 +144,8 @@ final class Frame {
   }
 
   /**
-   * The hidden banner that the browser's script shows when the connection is lost. Its links assume
-   * that the consoles of other nodes have the same port.
+   * The hidden banner that the browser's script shows when it loses its connection to the console.
+   * The banner links to the consoles of other nodes, and assumes the same port.
    */
   private static Html lost(Request request, String self, List<String> members) {
     Address address = request.site().address();

@@ -67,9 +67,9 @@ final class JournalLists {
   }
 
   /**
-   * The time at which this node's records begin, within a span that ends now.
+   * The time within {@code span} at which this node's event journal begins. The span ends now.
    *
-   * @return the end of the span if the node has no records
+   * @return the end of the span if the journal has no events
    */
   static Instant recordedSince(Session session, TimeSpan span) throws AdminException {
     List<String> self = List.of(session.configuration().node().value());

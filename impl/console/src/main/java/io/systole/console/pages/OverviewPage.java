@@ -61,7 +61,10 @@ final class OverviewPage {
                     visit.later("/parts/events")))));
   }
 
-  /** The problem for the headline. An outage ranks above the node loss that caused it. */
+  /**
+   * The critical problem for the page's headline. An unfenced lost node ranks last, below the
+   * outage that it has caused.
+   */
   private static Optional<Problem> alarm(List<Problem> problems) {
     return problems.stream()
         .filter(one -> one.severity() == Problem.Severity.CRITICAL)

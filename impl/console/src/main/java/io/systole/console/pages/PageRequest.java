@@ -31,7 +31,6 @@ record PageRequest(Request request, Fields fields, ClusterFacts now, Instant rea
     return request.site().cluster().file().isEmpty();
   }
 
-  /** The value of a field, or the empty string. */
   String value(String name) {
     return fields.optional(name).orElse("");
   }

@@ -22,10 +22,12 @@ import java.util.concurrent.Semaphore;
 
 /** The routes of all pages. */
 public final class Pages {
-  /** The most concurrent requests that ask all nodes. They must not delay the other pages. */
+  /**
+   * The most concurrent requests for pages that query all nodes. They have a limit of their own, so
+   * that they do not delay the other pages.
+   */
   private static final int MAX_INQUIRIES = 3;
 
-  /** Makes the content of a page. */
   @FunctionalInterface
   private interface Content {
     Page of(PageRequest visit) throws AdminException;

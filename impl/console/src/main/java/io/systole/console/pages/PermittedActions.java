@@ -15,11 +15,15 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds the actions that a user may take, by trying each on a copy of the CIB with the values of
- * its link. If these values make no change, the user's rights to the action's object decide.
+ * Finds the actions that a user may take. Each action is tried on a copy of the CIB, with the
+ * values from the action's link. If these values change nothing, the action is allowed if the user
+ * may edit its object, such as the resource.
  */
 final class PermittedActions {
-  /** The most time that a page spends on trials. Its next update tries the other actions. */
+  /**
+   * The most time that a page spends on trying actions. The remaining actions count as allowed
+   * until the page's next update tries them.
+   */
   private static final Duration BUDGET = Duration.ofSeconds(1);
 
   /** The most nodes with which an action is tried if its link names no node. */
@@ -27,7 +31,10 @@ final class PermittedActions {
 
   private static final int MAX_KEPT = 10_000;
 
-  /** Results expire, since a user's groups or the status may change without the configuration. */
+  /**
+   * How long the result of trying an action is cached. The user's groups or the status may change
+   * while the configuration stays the same.
+   */
   private static final Duration KEPT = Duration.ofSeconds(30);
 
   private static final Cache<Trial, Boolean> RECENT =
@@ -76,7 +83,10 @@ final class PermittedActions {
     }
   }
 
-  /** Empty if the rights are unknown: all actions are offered, and the cluster may refuse them. */
+  /**
+   * The user's rights; empty if they are unknown or unrestricted. The page then offers all actions,
+   * although the cluster may refuse them.
+   */
   private static Optional<RightsForecast> rights(PageRequest visit) {
     try {
       return visit.isLive() ? visit.now().rights(visit.request().user()) : Optional.empty();
@@ -114,7 +124,7 @@ final class PermittedActions {
     try {
       return own.to(visit.session(), type.propose(visit.request(), fields).action());
     } catch (AdminException e) {
-      // The link lacks a value that the action's form asks for.
+      // The action's link lacks a value that the user enters only in the form.
       return RightsForecast.Answer.OPEN;
     }
   }

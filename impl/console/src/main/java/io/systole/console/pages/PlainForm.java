@@ -42,7 +42,10 @@ record PlainForm(PageRequest visit, ActionType type) {
             .map(field -> field.isArgument() ? argument(field) : options.apply(field)));
   }
 
-  /** The input for a secret. It follows the preview, so no page or collected edit holds it. */
+  /**
+   * The input field for a secret. The secret is entered only after the preview, so no page and no
+   * collected edit contains it.
+   */
   Html secret() {
     return all(
         inputs()

@@ -92,7 +92,10 @@ record ProblemCard(ClusterFacts now) {
     };
   }
 
-  /** The button of a remedy. Confirming a fencing is only on the node's page, with a warning. */
+  /**
+   * The button that applies a remedy, if there is one. Confirming a fencing gets no button here:
+   * only the node's page offers that, with a warning.
+   */
   private static Optional<Html> button(Problem.Remedy remedy) {
     String name = remedy.subject();
     return Optional.ofNullable(

@@ -62,7 +62,7 @@ final class ResiliencePage {
               "With this many resources it may take minutes. Nothing is changed.",
               Widgets.button(Links.with("/resilience", "rehearse", "single"), "Rehearse"));
     } else {
-      // The browser rehearses again when this address changes.
+      // A hash for the stream's address. When it changes, the browser starts a new rehearsal.
       String state =
           Integer.toHexString(
               Objects.hash(

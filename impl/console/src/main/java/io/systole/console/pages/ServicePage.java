@@ -38,7 +38,7 @@ final class ServicePage {
   /** With more services than this, the diagram shows only the direct constraints. */
   private static final int MAX_BOXES = 4;
 
-  /** The score tables, and the rows of each, that are shown. Further ones are folded. */
+  /** The most score tables that are shown unfolded. {@code MAX_ROWS} limits their rows likewise. */
   private static final int MAX_TABLES = 4;
 
   private static final int MAX_ROWS = 5;

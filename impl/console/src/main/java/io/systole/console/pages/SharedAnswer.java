@@ -3,7 +3,7 @@ package io.systole.console.pages;
 import io.systole.admin.AdminException;
 import org.jspecify.annotations.Nullable;
 
-/** A cached answer of the daemons that several open pages need. Only the first page asks. */
+/** Caches an answer of the daemons, so that several open pages share one request for it. */
 final class SharedAnswer<T> {
   @FunctionalInterface
   interface Question<T> {

@@ -17,7 +17,10 @@ final class TracePage {
     return Page.fixed("Trace of " + id, content(visit, id));
   }
 
-  /** Unreachable nodes give a warning and not an error page, as on the page of incidents. */
+  /**
+   * Renders the trace. If nodes are unreachable, it shows a warning instead of an error page, as
+   * the page of incidents does.
+   */
   private static Html content(PageRequest visit, String id) throws AdminException {
     Html buttons =
         all(

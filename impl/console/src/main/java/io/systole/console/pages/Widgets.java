@@ -32,7 +32,10 @@ final class Widgets {
   private static final int MAX_ROWS = 300;
   private static final int MAX_NAMES = 3;
 
-  /** The widest picture, in pixels, that is readable in half a row of cards (large: a row). */
+  /**
+   * The widest picture, in pixels, that is still readable in half the width of the page. {@code
+   * LARGE_PICTURE} is the limit for the full width.
+   */
   private static final int SMALL_PICTURE = 700;
 
   private static final int LARGE_PICTURE = 1500;
@@ -88,7 +91,10 @@ final class Widgets {
     }
   }
 
-  /** A list whose later items are folded. Items beyond {@link #MAX_ROWS} are only counted. */
+  /**
+   * A list that shows its first items and folds the rest. Items beyond {@link #MAX_ROWS} are left
+   * out, and only their number is shown.
+   */
   static <T> Html rows(List<T> items, String ifNone, Function<T, Html> row) {
     return items.isEmpty()
         ? empty(ifNone)

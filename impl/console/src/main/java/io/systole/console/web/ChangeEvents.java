@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The stream of changes that one user may see. It begins with {@code change} or {@code
- * unavailable}, and sends {@code alive} while nothing happens.
+ * The server-sent events that notify one user of visible changes of the CIB. The first event is
+ * {@code change} or {@code unavailable}. The event {@code alive} is a periodic heartbeat.
  */
 public final class ChangeEvents {
 
@@ -43,7 +43,7 @@ public final class ChangeEvents {
       CountDownLatch next = watch.next();
       try {
         Cluster.View view = request.view();
-        // The version is not compared, since it also counts changes that the user may not read.
+        // Ignore the CIB's version, since it also counts changes that the user may not read.
         Element content =
             view.cib()
                 .without("admin_epoch")

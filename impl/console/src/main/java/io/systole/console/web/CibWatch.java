@@ -28,7 +28,10 @@ final class CibWatch implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile CountDownLatch next = new CountDownLatch(1);
 
-  /** The latch that the next change opens. It also identifies the time since the last change. */
+  /**
+   * A latch that opens at the next change of the CIB. While it is closed, data that was read after
+   * this call is still current.
+   */
   CountDownLatch next() {
     return next;
   }
@@ -46,7 +49,10 @@ final class CibWatch implements AutoCloseable {
         });
   }
 
-  /** Halts the process, or pages would show an old state for ever. Systemd restarts it. */
+  /**
+   * Halts the process if the watching thread fails: pages would otherwise show an old state for
+   * ever. Systemd restarts the console.
+   */
   private void failed(Throwable cause) {
     if (!isClosed()) {
       Halt.after(() -> LOG.log(Level.SEVERE, "the console stops", cause), INTERNAL_ERROR);

@@ -48,8 +48,10 @@ public final class Cluster implements AutoCloseable {
   public record View(Element cib, Element whole, Instant time) {}
 
   /**
+   * A cached view of the CIB.
+   *
    * @param until the latch that opens at the next change of a running cluster
-   * @param saved the version of a saved CIB's file
+   * @param saved the version of the file from which a saved CIB was read
    */
   private record Known(View view, CountDownLatch until, Optional<FileVersion> saved) {}
 
@@ -126,8 +128,8 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * Reads the user's part and the whole CIB, and retries if the CIB changes in between. After the
-   * last try, the changed parts count as hidden.
+   * Reads the CIB twice: as the user sees it, and unfiltered. Retries if the CIB changes between
+   * the two reads. After the last try, parts that differ count as hidden from the user.
    */
   private View read(User user) throws AdminException {
     try (Session own = session(user, _ -> {});
@@ -155,7 +157,7 @@ public final class Cluster implements AutoCloseable {
         || Duration.between(known.view().time(), Instant.now()).abs().compareTo(OLDEST_VIEW) > 0;
   }
 
-  /** Empty if the file cannot be examined. The query of the CIB then reports the reason. */
+  /** The file's version; empty on an I/O error, which the next query of the CIB reports. */
   private static Optional<FileVersion> version(Path file) {
     try {
       BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);

@@ -116,7 +116,8 @@ public final class Dispatcher {
     } finally {
       turns.release();
       if (route.kind() == Route.Kind.ACTION) {
-        // The next page must show the change, even if the watch has not received it yet.
+        // Discard the cached CIBs now. The next page must show the action's change, even if the
+        // cluster's notification of it has not arrived yet.
         site.cluster().watch().publish();
       }
     }

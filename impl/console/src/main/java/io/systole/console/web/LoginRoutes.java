@@ -8,7 +8,7 @@ import io.systole.console.http.Limits;
 import io.systole.console.http.Response;
 import java.time.Duration;
 
-/** The routes that log in and out. The pages serve the form, at {@code GET /login}. */
+/** The routes that log in and out. {@code Pages} serves the form, at {@code GET /login}. */
 public final class LoginRoutes {
 
   public static final String LOGIN = "/login";

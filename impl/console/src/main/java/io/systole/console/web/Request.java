@@ -82,7 +82,7 @@ public final class Request implements AutoCloseable {
     return session.get();
   }
 
-  /** The warnings and reasons for waiting that the session has reported, up to a limit. */
+  /** The first warnings and reasons for waiting that this request's {@code Session} reported. */
   public ImmutableList<String> notices() {
     return ImmutableList.copyOf(notices);
   }
@@ -110,7 +110,7 @@ public final class Request implements AutoCloseable {
     return identity.orElseThrow().user().readOnly();
   }
 
-  /** Fails for a read-only token, and unless it is a POST: only those have a CSRF check. */
+  /** Fails unless the request is a POST without a read-only token. Only a POST has a CSRF check. */
   public void requireRightToChange() throws AdminException {
     if (!incoming.method().equals("POST") || isReadOnly()) {
       throw new AdminException(AdminException.Kind.NOT_ALLOWED, "this request may only read", "");

@@ -19,15 +19,17 @@ public record Route(String method, String pattern, Kind kind, Handler handler) {
   public enum Kind {
     /** The route needs no login, and has no access to the cluster. */
     OPEN,
-    /** The route computes an answer and waits for nothing. */
+    /** The route only computes an answer, without waiting. {@code MAX_QUESTIONS} limits it. */
     QUESTION,
-    /** The route may wait for the cluster. */
+    /** The route performs an action and may wait for the cluster. {@code MAX_ACTIONS} limits it. */
     ACTION,
-    /** The route returns a stream, or limits its own work, as {@link Request#rehearse} does. */
+    /**
+     * The dispatcher does not queue the route's requests. The route returns a stream, or limits its
+     * own work, as {@link Request#rehearse} does.
+     */
     LONG
   }
 
-  /** Answers a request. */
   @FunctionalInterface
   public interface Handler {
     Response handle(Request request) throws AdminException;

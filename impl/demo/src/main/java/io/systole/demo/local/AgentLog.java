@@ -49,7 +49,6 @@ public record AgentLog(ImmutableList<Entry> entries) {
     return wallMillis + " " + node + " " + EVERY + " power-off\n";
   }
 
-  /** The lines of one resource. */
   public ImmutableList<Entry> of(String resource) {
     return entries.stream()
         .filter(entry -> entry.resource().equals(resource))

@@ -29,7 +29,6 @@ public final class DemoCib {
 
   private DemoCib() {}
 
-  /** Builds the configuration section of the CIB. */
   public static Element configuration(LocalLayout layout) {
     Element.Builder resources = Element.builder("resources");
     Element.Builder constraints = Element.builder("constraints");

@@ -102,7 +102,7 @@ public final class LocalCluster implements AutoCloseable {
         client.query("");
         return;
       } catch (AdminException e) {
-        // The wait is the pause between two tries. A launcher that ends meanwhile has failed.
+        // This wait is also the pause before the next try. If the process ends, the start failed.
         boolean ended = process.waitFor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
         if (ended || System.nanoTime() > deadline) {
           throw new AdminException(
@@ -132,7 +132,6 @@ public final class LocalCluster implements AutoCloseable {
     return killed;
   }
 
-  /** A client of one node's daemons. */
   public ClusterClient client(LocalNode node) {
     return new ClusterClient(node.folder().resolve("run"));
   }
@@ -141,7 +140,7 @@ public final class LocalCluster implements AutoCloseable {
   public ImmutableList<String> wrongWords() throws IOException {
     ImmutableList.Builder<String> found = ImmutableList.builder();
     for (LocalNode node : layout.nodes()) {
-      // Only the logs are listed: a walk of the node's folder would meet vanishing sockets.
+      // List only the log folder: elsewhere in the node's folder, sockets may vanish meanwhile.
       Path logs = node.folder().resolve("log");
       try (Stream<Path> files = Files.isDirectory(logs) ? Files.list(logs) : Stream.empty()) {
         for (Path file : files.filter(LocalCluster::isRoleLog).toList()) {

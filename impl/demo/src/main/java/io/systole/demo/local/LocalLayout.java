@@ -50,8 +50,8 @@ public record LocalLayout(
     }
 
     /**
-     * The script that the node's fence device runs to power it on. With the argument {@code again}
-     * it starts only the supervisor.
+     * The script that powers the node on; the node's fence device runs it. With the argument {@code
+     * again} it starts only the supervisor.
      */
     public Path start() {
       return folder.resolve("start");

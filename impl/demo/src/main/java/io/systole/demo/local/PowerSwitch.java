@@ -27,7 +27,7 @@ public final class PowerSwitch {
     this.cluster = cluster;
   }
 
-  /** Returns the prefix that all boot marks of a node share. */
+  /** The prefix of the value of {@code MARK} that is the same for all boots of a node. */
   static String markOf(String cluster, String node) {
     return cluster + "/" + node + "/";
   }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /** Keeps the latest status of a cluster, and lets callers wait for a status. Thread-safe. */
 public class StatusWatch {
 
-  /** A caller's wait for a status. */
+  /** A condition on the status that a caller waits for. {@code seen} gets the time of the match. */
   private record Wait(Predicate<ClusterStatus> wanted, CompletableFuture<Long> seen) {
 
     /** Completes the wait if the status matches. Returns whether it is complete or cancelled. */

@@ -41,7 +41,7 @@ public final class BackupArchive {
   /** The format version. Raise it when an older Systole would restore a new archive wrongly. */
   static final int FORMAT = 2;
 
-  /** An archive without a store has this format, which older versions read too. */
+  /** The format version of an archive without a store. Older versions of Systole can read it. */
   private static final int WITHOUT_STORE = 1;
 
   static final String MANIFEST = "manifest.xml";
@@ -302,7 +302,7 @@ public final class BackupArchive {
     return Path.of(text);
   }
 
-  /** Checks and removes an entry. Entries that remain in the end are not in the manifest. */
+  /** Checks an entry's digest and removes it from {@code entries}, where unlisted ones stay. */
   private byte[] take(Element listed) throws AdminException {
     String name = listed.attribute("entry", "");
     byte[] content = entries.remove(name);

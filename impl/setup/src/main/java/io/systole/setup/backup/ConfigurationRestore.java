@@ -71,7 +71,7 @@ public record ConfigurationRestore(Session session, Backup backup) {
       SecretCopies copies = new SecretCopies(session, self, session.cluster().query(""));
       copies.checkReach();
       copies.send(outlook.secrets());
-      // This node comes last, because a repeated restore sends only secrets that differ here.
+      // Write this node's secrets last: a repeated restore skips those that this node has.
       try {
         for (SecretCopies.Secret secret : outlook.secrets()) {
           Secrets.of(self).set(secret.resource(), secret.parameter(), secret.value());

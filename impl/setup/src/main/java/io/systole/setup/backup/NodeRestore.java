@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Restores a backup's nodes on machines where no cluster runs. The cluster starts without resources
- * and fence devices, so a slow node is not fenced. {@link ConfigurationRestore} follows.
+ * Sets up the nodes of a backup on machines where no cluster runs. The cluster starts without
+ * resources and fence devices, so that a slow node is not fenced. Afterwards, {@link
+ * ConfigurationRestore} restores the configuration.
  */
 public record NodeRestore(Session session, Backup backup, NodeMachine.Finder machines) {
 
@@ -37,7 +38,7 @@ public record NodeRestore(Session session, Backup backup, NodeMachine.Finder mac
     try {
       return new NodeProcess(session.configuration()).isRunning();
     } catch (AdminException noNode) {
-      // If Systole runs here despite wrong files, the later check of each machine refuses it.
+      // The node's configuration is unreadable. If Systole runs anyway, plan() fails later.
       return false;
     }
   }

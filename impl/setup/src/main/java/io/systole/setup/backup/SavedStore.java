@@ -24,7 +24,6 @@ import java.util.Base64;
  * @param name the snapshot's name in messages
  */
 public record SavedStore(String name, Source source, SnapshotFile.Summary summary) {
-  /** Opens the bytes of a snapshot. */
   @FunctionalInterface
   public interface Source {
     InputStream open() throws IOException;
@@ -39,7 +38,6 @@ public record SavedStore(String name, Source source, SnapshotFile.Summary summar
     return of(file.toString(), () -> InputFiles.open(file.toAbsolutePath().toString()));
   }
 
-  /** Checks a snapshot. */
   public static SavedStore of(String name, Source source) throws AdminException {
     return new SavedStore(name, source, scan(name, source, _ -> {}));
   }
@@ -74,7 +72,7 @@ public record SavedStore(String name, Source source, SnapshotFile.Summary summar
     try (InputStream in = InputFiles.open(file.toAbsolutePath().toString())) {
       return SnapshotFile.isRecognised(in);
     } catch (IOException e) {
-      // The caller then reads the file as a backup, which reports the error.
+      // An unreadable file is no snapshot. The caller reports the error when it reads the file.
       return false;
     }
   }

@@ -91,7 +91,7 @@ final class TarFile {
       byte[] head = in.readNBytes(TarConstants.DEFAULT_RCDSIZE);
       return TarArchiveInputStream.matches(head, head.length);
     } catch (IOException e) {
-      // The caller then reads the file as a snapshot, which reports the error.
+      // An unreadable file is no tar file. The caller reports the error when it reads the file.
       return false;
     }
   }
@@ -162,7 +162,7 @@ final class TarFile {
             Locale.ROOT, "it has more than %d MiB or %d files", MAX_BYTES >> 20, MAX_ENTRIES));
   }
 
-  /** A stream that ends at a byte limit. The reader raises the limit by the store's size. */
+  /** A stream that ends after {@code left} bytes. The snapshot's size is added to that limit. */
   private static final class Limited extends InputStream {
     private final InputStream in;
     private long left = MAX_BYTES;

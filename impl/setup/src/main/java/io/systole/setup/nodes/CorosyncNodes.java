@@ -199,7 +199,7 @@ record CorosyncNodes(CorosyncText text) {
     }
   }
 
-  /** Adapts the keys that depend on the number of nodes, after a change by {@code votes}. */
+  /** Adapts the quorum settings after nodes with {@code votes} were added (negative: removed). */
   private CorosyncNodes withQuorum(int votes) throws AdminException {
     CorosyncText next = text;
     int count = text.nodes().size();
@@ -211,7 +211,7 @@ record CorosyncNodes(CorosyncText text) {
     next = next.withValue("quorum", "two_node", twoNode);
     int deviceChange = 0;
     if (splitsEvenly()) {
-      // Without this key, the quorum device would have one vote less than there are nodes.
+      // Give the quorum device one vote. By default it has as many votes as nodes, minus one.
       next = next.withValue("quorum.device", "votes", Optional.of("1"));
     } else if (text.value("quorum.device.net.algorithm").equals(Optional.of("lms"))) {
       next = next.withValue("quorum.device", "votes", Optional.empty());

@@ -21,7 +21,8 @@ public record DetachedStepRunner(Consumer<String> progress, Path lock) {
   /** Runs a script that has to succeed. */
   public void run(Shell node, String script) throws AdminException {
     String file = Shell.quoted(lock.toString());
-    // Any user who can open the file can hold the lock, and earlier versions left it readable.
+    // Make the lock file private: any user who can open it can hold the lock, and earlier versions
+    // of Systole left it readable.
     String prepare = "(umask 077; : >>" + file + "); chmod 600 " + file + "; ";
     if (node.must(prepare + "flock -n " + file + " true || echo held").contains("held")) {
       progress.accept(node + ": waiting for an earlier step, which holds " + lock);

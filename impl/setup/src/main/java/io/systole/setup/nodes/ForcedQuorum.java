@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Lets the running nodes continue alone, after an administrator confirms that the others are off.
+ * Gives the running nodes quorum, after an administrator confirms that all other nodes are off.
  *
  * <p>Source: votequorum(5), corosync-quorumtool(8).
  *
@@ -57,7 +57,7 @@ public record ForcedQuorum(Session session, NodeMachine local, Duration limit) {
     return ImmutableList.sortedCopyOf(absent);
   }
 
-  /** The steps for the nodes that {@link #absent} has returned. */
+  /** The steps that let the cluster go on without the nodes that {@link #absent} returned. */
   public Procedure plan(List<String> absent) throws AdminException {
     boolean quorate = session.cluster().controllerState().attribute("quorate", "").equals("true");
     if (!quorate && !local.holds("test \"$(id -u)\" = 0")) {
@@ -93,7 +93,8 @@ public record ForcedQuorum(Session session, NodeMachine local, Duration limit) {
           "On the running nodes, set expected-votes in systole.xml to their number and two-node to"
               + " false, and restart Systole.");
     }
-    // Cancel wait_for_all first, since that makes Corosync reread its configured expected votes.
+    // Cancel wait_for_all before lowering the expected votes: cancelling makes Corosync reread them
+    // from its configuration.
     if (local.holds("corosync-cmapctl -g runtime.votequorum.wait_for_all_status | grep '= 1$'")) {
       String _ = local.must("corosync-cmapctl -s quorum.cancel_wait_for_all u8 1");
     }

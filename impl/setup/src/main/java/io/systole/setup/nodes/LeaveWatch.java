@@ -63,7 +63,8 @@ final class LeaveWatch {
             "See the logs in " + configuration.log() + ".");
       }
       List<Obstacle> obstacles = look(waited.compareTo(SILENT) > 0);
-      // An obstacle must be seen twice: a failure precedes the fail count that starts its recovery.
+      // Give up only if two checks in a row find the same obstacles. Right after a failure, the
+      // fail count that starts the recovery may not be set yet.
       if (!obstacles.isEmpty() && obstacles.equals(seen)) {
         throw blocked(obstacles);
       }
@@ -98,7 +99,7 @@ final class LeaveWatch {
       }
       return List.of();
     } catch (AdminException e) {
-      // The daemons end before their supervisor does.
+      // The daemons may have ended already, while their supervisor still runs.
       return List.of();
     }
   }
@@ -116,7 +117,7 @@ final class LeaveWatch {
     }
   }
 
-  /** The obstacles on a leaving node, in a cluster that has nothing left to do. */
+  /** The resources that keep a node from shutting down. Call it only if the cluster is idle. */
   static List<Obstacle> obstacles(ClusterState cluster, String name) {
     Node node = cluster.node(name);
     if (node == null || !node.shutdown()) {

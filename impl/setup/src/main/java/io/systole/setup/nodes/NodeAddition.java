@@ -34,8 +34,8 @@ import java.util.Optional;
  * Adds a node to a running cluster on Corosync, or sets up a member whose machine was reinstalled.
  *
  * <p>The CIB must not list the node before it has joined, or the cluster would fence it as never
- * seen. So standby cannot keep resources off the node. A ban does that, and marks the addition as
- * unfinished.
+ * seen. Standby needs such an entry, so a location ban keeps resources off the node instead. The
+ * ban also marks the addition as unfinished.
  */
 public final class NodeAddition {
 
@@ -133,14 +133,14 @@ public final class NodeAddition {
     }
   }
 
-  /** The machines that must receive the new list of nodes, or they would reject the new node. */
+  /** The other nodes' machines. Each needs the new node list, or it rejects the new node. */
   private List<NodeMachine> others(RunningCorosync corosync, ClusterState cluster)
       throws AdminException {
     List<NodeMachine> others = new ArrayList<>(List.of(corosync.local()));
     for (String other : corosync.membership().names()) {
       if (!other.equals(name) && !other.equals(corosync.local().name())) {
         if (corosync.membership().node(name).isPresent() && !isOnline(cluster, other)) {
-          // Skip an offline node: it may have been reinstalled too, and the list does not change.
+          // The new node is listed already. Skip an offline peer: it may have been reinstalled too.
           continue;
         }
         NodeMachine machine = machines.of(other);
@@ -151,7 +151,7 @@ public final class NodeAddition {
     return others;
   }
 
-  /** Fails if quorum would be lost: the new list counts at the reload, before the node votes. */
+  /** Fails if quorum would be lost: Corosync expects the new node's vote before that node runs. */
   private void checkQuorum(RunningCorosync corosync, CorosyncNodes wanted, boolean joined)
       throws AdminException {
     int present = corosync.votes().present();
@@ -168,7 +168,7 @@ public final class NodeAddition {
     }
   }
 
-  /** The files to install on the node. It keeps a {@code systole.xml} that was written for it. */
+  /** The files for the new node. A {@code systole.xml} that is already set up for it is kept. */
   private NodeInstallation installation(RunningCorosync corosync, CorosyncNodes wanted)
       throws AdminException {
     NodeMachine machine = machines.of(name);
@@ -250,7 +250,7 @@ public final class NodeAddition {
                 .build());
   }
 
-  /** Removes the ban. The node goes into standby if a running service would move to it. */
+  /** Lifts the ban from the new node. Puts it in standby if a running service would move there. */
   private void release() throws AdminException {
     Drain drain = new Drain(session, name, request.limit());
     ClusterState joined = drain.await(node -> node.online() && !node.pending());

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
 
   /**
-   * A script that moves the old state into one folder. A node must begin without a CIB, since one
-   * from another cluster or an earlier time could overrule that of the running nodes.
+   * A script that moves a node's old CIB and other state into one folder. An old CIB, from another
+   * cluster or an earlier time, could overrule the CIB of the running nodes.
    */
   private static final String SET_STATE_ASIDE =
       """
@@ -206,7 +206,7 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
     gone.add(Secrets.folderIn(wanted.settings().state()));
     String _ = machine.must("rm -rf -- " + words(gone));
     setStateAside();
-    // Deleted last, because a repeated command needs corosync.conf to find the other files.
+    // Delete corosync.conf last: a repeated command needs it to find the other files.
     String _ = machine.must("rm -f -- " + machine.word(wanted.corosyncConf().path()));
   }
 

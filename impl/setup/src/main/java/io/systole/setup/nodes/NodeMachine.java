@@ -58,7 +58,6 @@ public record NodeMachine(String name, Shell shell, String root) {
       done
       """;
 
-  /** Finds the machine of a node. */
   @FunctionalInterface
   public interface Finder {
     NodeMachine of(String node) throws AdminException;
@@ -128,7 +127,7 @@ public record NodeMachine(String name, Shell shell, String root) {
     return must("if { " + script + "\n} >/dev/null 2>&1; then echo yes; fi").strip().equals("yes");
   }
 
-  /** A path of the machine, quoted as one argument for a script. */
+  /** Prefixes the path with {@code root}, and quotes it as one shell word. */
   String word(Path path) {
     return Shell.quoted(root + path);
   }

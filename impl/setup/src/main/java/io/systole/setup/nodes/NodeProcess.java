@@ -88,12 +88,12 @@ public final class NodeProcess {
     }
     new LeaveWatch(configuration, progress).await(supervisor);
     if (unit) {
-      // This call returns when systemd has noticed the end, too.
+      // The supervisor has ended. This blocking call waits until systemd has noticed that.
       String _ = NodeShell.local(NodeShell.LONG).must("systemctl stop systole");
     }
   }
 
-  /** Whether the systemd unit belongs to this node, and the given systemctl query succeeds. */
+  /** Whether this node uses the systemd unit, and {@code systemctl QUESTION systole} succeeds. */
   private boolean hasUnit(String question) throws AdminException {
     return configuration.file().equals(DefaultConfiguration.FILE)
         && Files.isDirectory(Path.of("/run/systemd/system"))
@@ -104,7 +104,7 @@ public final class NodeProcess {
     long deadline = System.nanoTime() + START.toNanos();
     try {
       while (!isRunning()) {
-        // The wait is the pause between two tries. It also notices a launcher that ends early.
+        // This wait is also the pause before the next try. If the process ends, the start failed.
         if (process.waitFor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS)) {
           throw new AdminException(
               Kind.ERROR,

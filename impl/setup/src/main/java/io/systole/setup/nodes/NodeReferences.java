@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The parts of a CIB that name a node.
+ * The parts of a CIB that refer to a node that is being removed.
  *
- * @param deleted the elements that mean nothing without the node
- * @param kept a sentence per reference that stays, since a change could restart a resource
+ * @param deleted the elements to delete with the node
+ * @param kept a warning for each reference that stays, since editing it could restart a resource
  */
 public record NodeReferences(ImmutableList<Entry> deleted, ImmutableList<String> kept) {
 
@@ -57,7 +57,7 @@ public record NodeReferences(ImmutableList<Entry> deleted, ImmutableList<String>
     return new NodeReferences(deleted, kept.build());
   }
 
-  /** The node's elements in the status besides its state: durations and an empty claim holder. */
+  /** The status elements with the node's operation durations and with its empty list of claims. */
   public static Stream<Element> records(Element cib, String node) {
     return cib.child("status").stream()
         .flatMap(status ->

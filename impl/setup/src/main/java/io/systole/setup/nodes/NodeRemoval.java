@@ -120,7 +120,7 @@ public final class NodeRemoval {
     }
   }
 
-  /** The node's name as the cluster spells it. After an interrupted addition only a ban has it. */
+  /** The node's name as the cluster spells it. A half-added node is named only by its ban. */
   private String knownName(Element cib, CorosyncNodes membership) throws AdminException {
     Optional<String> listed = membership.node(request.node()).flatMap(CorosyncConf.Node::name);
     if (listed.isPresent()) {
@@ -131,7 +131,7 @@ public final class NodeRemoval {
         : CibFragments.spelling(cib, request.node());
   }
 
-  /** The installation to retire; empty if the machine is gone, or is no longer this node. */
+  /** The installation to remove; empty if the machine is unreachable or no longer this node. */
   private Optional<NodeInstallation> installation(
       RunningCorosync corosync, String name, boolean online) throws AdminException {
     NodeMachine machine = machines.of(name);
@@ -167,8 +167,8 @@ public final class NodeRemoval {
   }
 
   /**
-   * Fails if quorum would be lost, since the node stops while the old list of nodes counts. The
-   * node's Corosync may vote although Systole is down.
+   * Fails if stopping the node would cost the quorum, because Corosync still expects its vote then.
+   * The node's Corosync may be voting although Systole is down there.
    */
   private static void checkQuorum(
       RunningCorosync corosync, String name, Optional<NodeInstallation> installation)

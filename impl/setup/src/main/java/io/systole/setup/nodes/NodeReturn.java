@@ -17,7 +17,6 @@ public final class NodeReturn {
     this.node = node;
   }
 
-  /** Receives the current CIB. */
   public synchronized void seen(Element cib) {
     boolean member =
         NodeState.all(cib).stream()

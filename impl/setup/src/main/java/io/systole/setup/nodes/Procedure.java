@@ -12,7 +12,6 @@ import java.util.function.Consumer;
  */
 public record Procedure(ImmutableList<Step> steps, ImmutableList<String> warnings) {
 
-  /** The work of a step. */
   @FunctionalInterface
   public interface Action {
     void run() throws AdminException;

@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Installs a package on one node after another. The progress is stored in node attributes, so a
- * repeated request continues from any node. A node is in standby only while the session lasts.
+ * Installs a package on one node after another. Node attributes store the progress, so the command
+ * can be repeated on any node to continue. The standby of the node being updated ends when the
+ * {@code session} ends.
  *
  * @param limit the longest time for each wait
  * @param force whether a service may be interrupted

@@ -106,10 +106,11 @@ record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles file
   }
 
   /**
-   * The step that gives all nodes the edited file, and has Corosync read it. Fails if the file of a
-   * node has another difference, which the step would overwrite.
+   * The step that writes the edited {@code corosync.conf} to all nodes, and has Corosync reload it.
+   * Fails if a node's file differs in any other way, since the step would overwrite that.
    *
-   * @param nodes all machines, this node first: in a repeated command its file sets the new id
+   * @param nodes all machines, this node first: a repeated command takes the new node's id from
+   *     this node's file
    */
   Procedure.Step change(List<NodeMachine> nodes, Edit edit) throws AdminException {
     CorosyncNodes wanted = edit.apply(membership());

@@ -76,7 +76,6 @@ public record ClusterReport(
     return ImmutableSortedMap.copyOf(nodes);
   }
 
-  /** The text of {@code timeline.txt}. */
   String timelineText() {
     return Stream.concat(
             timeline.gaps().stream().map(gap -> "(" + gap.node() + ": " + gap.reason() + ")"),

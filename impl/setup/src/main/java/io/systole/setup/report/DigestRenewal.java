@@ -42,7 +42,7 @@ final class DigestRenewal {
   private final Digests maskedDigests;
   private final Map<Place, Map<String, String>> renewed = new HashMap<>();
 
-  /** The scope of a digest. A stale digest may be right for another resource, node or task. */
+  /** The operation that a digest belongs to. The same digest may be stale for another one. */
   private record Place(String node, String resource, String task, long intervalMillis) {
     Place {
       node = NodeName.key(node);
@@ -56,7 +56,8 @@ final class DigestRenewal {
     this.real = real;
     this.masked = masked;
     this.realDigests = new Digests(real.cluster(), real.assignment()::node);
-    // Use the real node of a container: some parameters have it, and stale digests may move it.
+    // Place each container as in the unmasked CIB. Some parameters name the container's node, and
+    // stale digests could make the scheduler move the container.
     this.maskedDigests =
         new Digests(
             masked.cluster(),
@@ -67,7 +68,7 @@ final class DigestRenewal {
             });
   }
 
-  /** Returns {@code masked}, which still has the digests of {@code real}, with new digests. */
+  /** Returns {@code masked} with new digests in place of those taken over from {@code real}. */
   static Element of(Element real, Element masked, long nowSeconds) {
     DigestRenewal renewal =
         new DigestRenewal(

@@ -76,13 +76,13 @@ final class PlanInputs {
     return ImmutableMap.copyOf(inputs.files);
   }
 
-  /** The input of a plan without secrets, with the plan's time and with renewed digests. */
+  /** The CIB that a plan was made from: dated, with masked secrets, and with digests to match. */
   static Element masked(Snapshot snapshot, Redaction redaction) {
     Element real = RunningOperations.asPending(Replay.dated(snapshot));
     return DigestRenewal.of(real, redaction.values(real), snapshot.summary().nowSeconds());
   }
 
-  /** Fetches the plans and learns all secrets first: a failure may quote an older password. */
+  /** Fetches the plans and collects their secrets. A later plan may quote an older password. */
   private Map<SnapshotEntry, byte[]> fetch(List<SnapshotEntry> plans, long maxChars)
       throws AdminException {
     Map<SnapshotEntry, byte[]> fetched = new LinkedHashMap<>();
@@ -102,7 +102,7 @@ final class PlanInputs {
     return fetched;
   }
 
-  /** Adds the file if it fits, and returns its size. */
+  /** Adds a plan's file if it fits into {@code room}. Returns the file's size in either case. */
   private int add(SnapshotEntry plan, byte[] packed, long room) {
     Snapshot snapshot = archive.unpacked(plan, packed).orElseThrow();
     Element cib = masked(snapshot, redaction);
@@ -122,8 +122,8 @@ final class PlanInputs {
   }
 
   /**
-   * A remark if a simulation gives other steps. A simulation knows neither the results of running
-   * operations nor the ages of failures as the DC saw them.
+   * A remark for the index if simulating the CIB gives other steps than the DC planned. Unlike the
+   * DC, a simulation knows neither the results of running operations nor the ages of failures.
    */
   private static String remark(Snapshot snapshot, Element cib) {
     Plan simulated = Plan.of(EffectiveCib.of(cib), snapshot.summary().nowSeconds(), Origin.SAVED);

@@ -37,7 +37,7 @@ record AgentPreflight(AgentSettings settings, Secrets secrets, ClusterState clus
 
   private static final Duration MONITOR_TIMEOUT = Duration.ofSeconds(60);
 
-  /** One {@code <problem>} or {@code <warning>} for each failure. */
+  /** Returns a {@code <problem>} or {@code <warning>} for each resource whose agent fails here. */
   ImmutableList<Element> run(Node node) {
     List<Resource> probed =
         cluster.resources().stream()
@@ -59,7 +59,7 @@ record AgentPreflight(AgentSettings settings, Secrets secrets, ClusterState clus
           && (runs || preferences.scores(resource).get(node.index()) >= 0)) {
         trouble = monitor(resource, node);
       }
-      // Only a warning where the resource does not run, since Pacemaker may fail there too.
+      // If the resource does not run on this node, only warn: it may fail under Pacemaker too.
       PreflightFinding kind = runs ? PreflightFinding.PROBLEM : PreflightFinding.WARNING;
       trouble.ifPresent(why -> found.add(kind.saying(resource.configId() + ": " + why)));
     }

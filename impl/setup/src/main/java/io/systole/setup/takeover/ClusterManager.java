@@ -13,7 +13,7 @@ public enum ClusterManager {
   PACEMAKER("/var/lib/pacemaker/lrm/secrets"),
   SYSTOLE("/var/lib/systole/secrets");
 
-  /** Removes Systole's unit alias first, so that the name pacemaker means Pacemaker's unit. */
+  /** Stops both managers. Systole goes first, since its unit has the alias "pacemaker". */
   static final String STOP_BOTH =
       """
       systemctl stop systole; systemctl disable systole; systemctl disable pacemaker
@@ -60,7 +60,7 @@ public enum ClusterManager {
     return this == SYSTOLE ? PACEMAKER : SYSTOLE;
   }
 
-  /** Adapts the CIB so that this manager decides as the other manager did. */
+  /** Adapts the CIB's time zone, so that this manager evaluates rules as the other one did. */
   public Element reading(Element cib) {
     return this == SYSTOLE ? TakeoverChecks.withTimeZone(cib, ZoneId.systemDefault()) : cib;
   }
@@ -74,8 +74,8 @@ public enum ClusterManager {
   }
 
   /**
-   * A script that moves the state of both managers aside, so that this manager begins without
-   * resources. It also hands the secrets and the commands to this manager.
+   * A script that moves the stored state of both managers aside, so that this manager starts
+   * without resources. It also copies the secrets, and points the command names to this manager.
    */
   String prepare(Path kept) {
     return lenientFormat(

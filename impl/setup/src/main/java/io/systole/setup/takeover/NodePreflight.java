@@ -63,7 +63,7 @@ public record NodePreflight(Session session, ClusterState cluster, Node node) {
         .build();
   }
 
-  /** Gives agents Pacemaker's commands, since Systole's commands have no daemons to ask yet. */
+  /** Lets agents find Pacemaker's commands, since Systole's daemons do not run yet. */
   private static AgentSettings besidePacemaker(AgentSettings own) {
     Map<String, String> environment = new TreeMap<>(own.environment());
     environment.put("PATH", CommandRunner.PATH);

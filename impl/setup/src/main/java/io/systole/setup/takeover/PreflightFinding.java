@@ -10,7 +10,7 @@ public enum PreflightFinding {
   /** Prevents the takeover, unless {@code --force} is given. */
   PROBLEM,
   WARNING,
-  /** A line of instructions, which is printed once for all nodes. */
+  /** Advice for the administrator. It is printed only once, even if several nodes report it. */
   ADVICE;
 
   Element saying(String text) {

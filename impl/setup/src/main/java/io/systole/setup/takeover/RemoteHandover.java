@@ -10,8 +10,9 @@ import java.util.Set;
 
 /**
  * Hands remote nodes, guests and bundles to the new manager. Their connections end with the old
- * manager, but their resources keep running. In maintenance the new manager would not connect, and
- * so would not find these resources. Therefore it manages only the connections for one step.
+ * manager, but their resources keep running. In maintenance mode the new manager would not connect,
+ * and so would not find these resources. So one step of the takeover ends the maintenance for the
+ * connections only.
  */
 final class RemoteHandover {
 
@@ -21,7 +22,7 @@ final class RemoteHandover {
     return cluster.nodes().stream().anyMatch(node -> !node.isMember() && node.online());
   }
 
-  /** A copy of the CIB in which only the connections and their guests are managed. */
+  /** A copy of the CIB in which all but remote connections and their guests are in maintenance. */
   static Element connecting(Element cib) {
     ImmutableSet.Builder<String> managed = ImmutableSet.builder();
     for (Resource resource : Services.present(cib).resources()) {

@@ -35,13 +35,16 @@ public record Takeover(
 
   private static final String WAIT = "crm_resource --wait --timeout=600s";
 
-  /** The most attempts at a step. A node that restarts changes the membership twice. */
+  /** The most attempts at a step. One node's restart can fail two: it leaves, then it joins. */
   private static final int ATTEMPTS = 4;
 
   /** A step that has already taken longer than this is not repeated. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  /** Polls until all nodes join. Pacemaker has no event for it, and waits 20 s for a lost DC. */
+  /**
+   * Polls until all nodes have joined, as Pacemaker has no event for that. Pacemaker waits 20 s for
+   * a lost DC.
+   */
   private static final String AWAIT_NODES =
       """
       for try in $(seq 600); do
@@ -70,8 +73,8 @@ public record Takeover(
   }
 
   /**
-   * Runs the next step, with retries. A command can fail while a node's daemons restart. Since
-   * nothing is recovered meanwhile, the step is then repeated when that node is back.
+   * Runs the next step. A command can fail while a node's daemons restart. The cluster recovers
+   * nothing during a takeover, so the step is retried once all nodes have joined again.
    */
   void take(TakeoverJournal journal) throws AdminException {
     Stopwatch since = Stopwatch.createStarted();
@@ -117,7 +120,7 @@ public record Takeover(
     String _ = here.must("crm_attribute --name maintenance-mode --update " + on + "; " + WAIT);
   }
 
-  /** Reads the CIB. Fails if a running resource is managed: it would stop with its manager. */
+  /** Reads the CIB. Fails if a running resource is managed: stopping the manager would stop it. */
   private Element frozen() throws AdminException {
     Element cib = here.document(QUERY);
     for (Resource resource : Services.present(cib).resources()) {
@@ -137,13 +140,13 @@ public record Takeover(
     }
   }
 
-  /** Loads the status first, so that the first plan knows scores, fail counts and tickets. */
+  /** Loads the status, then the configuration: the first plan needs attributes and tickets. */
   private void load(TakeoverJournal journal) throws AdminException {
     String _ = here.must("sh -e", Shell.bytes(statusScript(journal.cib())));
     configure(configuration(journal));
   }
 
-  /** Connects to the remote nodes, has them probed, and freezes the cluster again. */
+  /** Connects to the remote nodes, has them probed, and returns to maintenance mode. */
   private void connect(TakeoverJournal journal) throws AdminException {
     Element frozen = configuration(journal);
     configure(frozen);
@@ -170,7 +173,7 @@ public record Takeover(
             Shell.bytes(Xml.write(cib.child("configuration").orElseThrow())));
   }
 
-  /** An option under the name that every version of both managers knows. */
+  /** Gives an option its older name, which all managers know. Also updates the DC's version. */
   private static Element translated(Element pair, String version) {
     String name = pair.attribute("name", "");
     if (name.equals(ClusterOption.DC_VERSION.word())) {
@@ -206,7 +209,7 @@ public record Takeover(
     return String.join("\n", commands) + "\n";
   }
 
-  /** The commands that set node attributes. The manager must know a remote node beforehand. */
+  /** Commands that restore node attributes. The manager must already know each remote node. */
   private static List<String> attributeUpdates(Element cib, boolean ofRemoteNodes) {
     List<String> commands = new ArrayList<>();
     for (NodeState state : NodeState.in(cib.child("status").orElseThrow())) {
@@ -233,7 +236,7 @@ public record Takeover(
   private void compare(TakeoverJournal journal) throws AdminException {
     List<String> differences = differences(journal);
     if (!differences.isEmpty()) {
-      // A node may have been offline during the first comparison.
+      // A node may have been offline, which causes differences. Wait for it and compare again.
       awaitNodes();
       differences = differences(journal);
     }

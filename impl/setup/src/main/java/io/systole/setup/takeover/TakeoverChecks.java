@@ -73,7 +73,7 @@ public final class TakeoverChecks {
     return found;
   }
 
-  /** A note if Systole would delay changes until a fencing, which Pacemaker never does. */
+  /** A note if, unlike Pacemaker, Systole would hold CIB changes until lost nodes are fenced. */
   public static Optional<String> noteOnChanges(Element cib) {
     var options = Services.present(cib).options();
     return options.fencing() && !options.is(ClusterOption.CHANGES_BEFORE_FENCING)
@@ -90,7 +90,7 @@ public final class TakeoverChecks {
     return changes(thawed(cib));
   }
 
-  /** Returns the changes that the scheduler would make besides connecting to remote nodes. */
+  /** The unwanted changes that the scheduler would make while it connects to remote nodes. */
   static List<String> planOfConnecting(Element cib) {
     return changes(RemoteHandover.connecting(cib));
   }
@@ -109,7 +109,7 @@ public final class TakeoverChecks {
         .toList();
   }
 
-  /** Returns the differences that the new manager has found, and the changes that it would make. */
+  /** Lists the resources found on other nodes than before, and the changes that are planned. */
   static List<String> differences(Element before, Element after) {
     List<String> found = new ArrayList<>(plan(after));
     Sets.difference(places(before), places(after))
@@ -159,7 +159,7 @@ public final class TakeoverChecks {
         : Optional.empty();
   }
 
-  /** False for fence devices and connections, which the new manager always starts anew. */
+  /** Whether a resource survives a takeover. Fence devices and remote connections start anew. */
   private static boolean outlastsTheManager(Resource resource) {
     return !resource.isFenceDevice() && !resource.isConnection();
   }

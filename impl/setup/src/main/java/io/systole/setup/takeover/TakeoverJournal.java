@@ -26,10 +26,10 @@ public record TakeoverJournal(
 
   private static final Path FILE = FOLDER.resolve("journal.xml");
 
-  /** The steps in order. Between the ends of FREEZE and THAW, no failure is recovered. */
+  /** The steps in order. After FREEZE and until THAW has ended, no failure is recovered. */
   public enum Step {
     FREEZE,
-    /** Used only to go back from {@link #CONNECT}, where the manager would stop guests. */
+    /** Restores maintenance mode when {@link #CONNECT} is undone, so that no guest is stopped. */
     REFREEZE,
     STOP,
     PREPARE,
@@ -88,7 +88,7 @@ public record TakeoverJournal(
     return new TakeoverJournal(to, following, id, maintenance, saved);
   }
 
-  /** The journal that takes the cluster back from this step to the previous manager. */
+  /** A journal that undoes this takeover: its steps return the cluster to the previous manager. */
   public TakeoverJournal reversed() {
     TakeoverJournal.Step first =
         switch (next) {

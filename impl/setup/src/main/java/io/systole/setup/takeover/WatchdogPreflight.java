@@ -148,7 +148,7 @@ record WatchdogPreflight(Sbd sbd, NodeConfiguration node, ClusterState cluster) 
     return found.build();
   }
 
-  /** The shortest fencing timeout among the fence devices of SBD. */
+  /** The shortest fencing timeout, in seconds, of the fence devices that use SBD. */
   private long fencingSeconds() {
     long general = cluster.options().millis(ClusterOption.FENCING_TIMEOUT);
     String own = "pcmk_" + cluster.options().fencingAction() + "_timeout";

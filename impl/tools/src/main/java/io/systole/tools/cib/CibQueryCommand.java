@@ -11,7 +11,6 @@ import org.apache.commons.cli.CommandLine;
 /** {@code systole cib query}: the CIB or a section of it. */
 public final class CibQueryCommand implements ReadingCommand<CibQueryCommand.Section> {
 
-  /** The part of the CIB that was asked for. */
   public record Section(Element xml) {}
 
   @Override

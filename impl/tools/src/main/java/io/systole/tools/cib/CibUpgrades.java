@@ -19,7 +19,6 @@ public final class CibUpgrades {
 
   private CibUpgrades() {}
 
-  /** Upgrades a CIB to the newest schema. */
   public static Upgraded upgrade(String what, Element cib) throws AdminException {
     try {
       return CibUpgrade.shared().upgrade(cib);

@@ -74,7 +74,8 @@ public final class ClusterCommands {
         return ExitCode.OK;
       }
       if (leaving.isPresent()) {
-        // Stop the node first: systemctl would wait silently if the node can't leave.
+        // Stop the node before its unit: systemctl would wait without a message if the node can't
+        // leave.
         leaving.get().stop(context.caller().notices());
       }
       try {

@@ -50,7 +50,6 @@ public record Arguments(Usage usage, CommandLine line) {
     return Optional.ofNullable(line.getOptionValue(option));
   }
 
-  /** The values of an option that may be repeated. */
   public ImmutableList<String> values(String option) {
     return ImmutableList.copyOf(CommandOptions.values(line, option));
   }

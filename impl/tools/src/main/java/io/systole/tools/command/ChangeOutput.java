@@ -77,7 +77,7 @@ public final class ChangeOutput {
     context.terminal().line("Nothing was changed.");
   }
 
-  /** Reports that a configuration needs no change, and lists values that still differ. */
+  /** Prints that no change is needed, and lists the values that differ nevertheless. */
   public static void unchanged(Context context, String sentence, Preview preview) {
     context
         .terminal()
@@ -93,7 +93,7 @@ public final class ChangeOutput {
     }
   }
 
-  /** With {@code --wait}, waits until the cluster is idle and reports the services concerned. */
+  /** With {@code --wait}, waits until the cluster is idle, and prints where the services run. */
   public static ExitCode await(Context context, CommandLine line, Expectation expectation)
       throws AdminException {
     if (!line.hasOption(WAIT)) {

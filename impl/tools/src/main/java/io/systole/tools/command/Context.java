@@ -36,7 +36,7 @@ public final class Context extends Session {
     this.request = request;
   }
 
-  /** Pacemaker's commands give no advice in scripts, which expect Pacemaker's exact output. */
+  /** A Pacemaker command gives advice only on a terminal: scripts expect Pacemaker's output. */
   private static Caller caller(
       Terminal terminal, UnaryOperator<String> environment, String request) {
     return new Caller(
@@ -71,7 +71,6 @@ public final class Context extends Session {
     return context;
   }
 
-  /** The whole command line, which is repeated in XML results. */
   public String request() {
     return request;
   }

@@ -16,7 +16,6 @@ public record ListCommand<R extends Record>(
     Usage usage, Class<R> result, Question<R> question, Function<R, Stream<List<String>>> rows)
     implements ReadingCommand<R> {
 
-  /** Reads the list. */
   @FunctionalInterface
   public interface Question<R> {
     R ask(Session session) throws AdminException;

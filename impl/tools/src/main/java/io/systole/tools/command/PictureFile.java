@@ -25,7 +25,6 @@ public final class PictureFile {
     return line.hasOption(OPTION);
   }
 
-  /** Writes the picture to the file that the option names. */
   public static void write(CommandLine line, Element svg) throws AdminException {
     try {
       Files.writeString(Path.of(line.getOptionValue(OPTION)), Xml.writeIndented(svg));

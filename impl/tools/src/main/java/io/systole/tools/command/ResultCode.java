@@ -12,7 +12,7 @@ import com.google.errorprone.annotations.Immutable;
 @Immutable
 public record ResultCode(int number, String name, String description) {
 
-  /** The families of codes. One number has a different meaning in each. */
+  /** The kinds of codes. The same number has a different meaning in each kind. */
   public enum Family {
     /** The exit status of a command. */
     EXIT(EXIT_CODES, "CRM_EX_UNKNOWN", "Unknown exit status"),
@@ -31,7 +31,6 @@ public record ResultCode(int number, String name, String description) {
       this.unknownDescription = unknownDescription;
     }
 
-    /** All known codes of this family, in ascending order. */
     public Iterable<ResultCode> all() {
       return codes.values();
     }

@@ -7,7 +7,6 @@ import org.apache.commons.cli.CommandLine;
 /** An edit command that needs no output of its own. */
 public record SimpleEdit(Usage usage, Reader reader) implements EditCommand {
 
-  /** Builds the edit from the command's arguments. */
   @FunctionalInterface
   public interface Reader {
     ConfigurationEdit read(Arguments arguments) throws AdminException;

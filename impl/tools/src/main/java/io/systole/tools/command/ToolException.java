@@ -47,7 +47,7 @@ public final class ToolException extends AdminException {
     return code;
   }
 
-  /** The failure for an exhausted heap. Dropping the command's work has freed memory. */
+  /** The failure for an {@code OutOfMemoryError}. The aborted command has freed enough memory. */
   public static ToolException outOfMemory() {
     long megabytes = Runtime.getRuntime().maxMemory() >> 20;
     return new ToolException(

@@ -99,7 +99,6 @@ public final class Usage {
     return option(CommandOptions.value(letter, name, argument, text));
   }
 
-  /** Adds the option {@code --yes}, which skips the confirmation prompt. */
   public Usage yes() {
     return flag('y', "yes", "Do not ask.");
   }

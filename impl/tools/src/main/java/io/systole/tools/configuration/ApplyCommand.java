@@ -71,7 +71,7 @@ public record ApplyCommand(Function<Context, WantedConfiguration.Parser> parser)
                 : WantedConfiguration.read(file, parser.apply(context)),
             revertAfter(line),
             line.hasOption("force") || line.hasOption("check"));
-    // The agents validate the values only once, during the preview.
+    // The agents validate the values during the preview, so applying skips that check.
     Action<Apply.Applied> unchecked = new WithoutAgentCheck<>(apply);
     Changes.Done<Apply.Applied> planned =
         Changes.preview(context, line.hasOption("check") ? unchecked : apply, Instant.now());

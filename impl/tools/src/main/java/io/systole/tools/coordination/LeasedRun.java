@@ -34,7 +34,8 @@ record LeasedRun(Lease lease, long token, Terminal terminal) {
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     try {
       int status = runGuarded(command, guard, termination, released);
-      // If this process was paused, the guard may kill before the lease counts as lost.
+      // Check the guard too: if this process was paused, the guard may have killed the command
+      // before the lease counts as lost.
       boolean killed = guard.onExit().join().exitValue() != 0;
       return killed || lease.lost().isDone() ? OptionalInt.empty() : OptionalInt.of(status);
     } finally {
@@ -44,7 +45,7 @@ record LeasedRun(Lease lease, long token, Terminal terminal) {
     }
   }
 
-  /** Closing the guard's input makes the guard kill the command's leftover processes. */
+  /** Runs the command. Then it closes the guard's input, so the guard kills leftover processes. */
   private int runGuarded(
       List<String> command,
       Process guard,

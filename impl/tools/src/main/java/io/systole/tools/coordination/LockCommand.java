@@ -117,13 +117,13 @@ record LockCommand(boolean elect) implements StoreTool {
     throw new TimeoutException();
   }
 
-  /** The default lease time. With two nodes, it must outlast the fencing of the other node. */
+  /** The default lease time. With two nodes, it outlasts the store's pause during a fencing. */
   private static Duration usualLease(Context context) {
     try {
       long least = StorePause.ofTwoNodes(context).map(StorePause::leastLeaseSeconds).orElse(0L);
       return Comparators.max(LEASE, Duration.ofSeconds(least));
     } catch (AdminException e) {
-      // The store may serve while the CIB manager or the fencer restarts.
+      // Only warn: the store may be available while the CIB manager or the fencer restarts.
       context
           .terminal()
           .err()

@@ -40,7 +40,7 @@ final class ShutdownAction implements AutoCloseable {
     begin().run();
   }
 
-  /** During a shutdown, {@code exit} blocks and does not change the signal's exit status. */
+  /** Waits for the running shutdown: {@code exit} then blocks, and sets no exit status. */
   private static void awaitEnd() {
     Runtime.getRuntime().exit(0);
   }

@@ -140,7 +140,7 @@ final class FenceTestCommand implements Command {
         .orElse(FencingAction.REBOOT);
   }
 
-  /** The nodes other than the target, which does not fence itself while others exist. */
+  /** The nodes that could fence the target. A node does not fence itself while others exist. */
   private static List<String> others(ClusterClient cluster, String target) throws AdminException {
     List<String> others =
         cluster.controllerState().children("node").stream()
@@ -156,9 +156,7 @@ final class FenceTestCommand implements Command {
     return others;
   }
 
-  /**
-   * Prints the plan for a fencing. Returns whether the devices that have answered are sufficient.
-   */
+  /** Prints how the target would be fenced. Returns whether the working devices suffice. */
   private static boolean explain(Context context, DeviceTests tests, Aim aim) {
     context.terminal().line("");
     context.terminal().line("If " + aim.target() + " had to be fenced now:");

@@ -90,7 +90,7 @@ public final class Answer {
     return code;
   }
 
-  /** Ends a command that failed after partial output. The message has no remedy. */
+  /** Ends the command with the error {@code why}, after the results that were already added. */
   public ExitCode fail(ExitCode code, String why) throws AdminException {
     if (!xml) {
       throw new ToolException(code, why, "");

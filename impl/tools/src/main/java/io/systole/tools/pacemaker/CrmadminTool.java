@@ -115,7 +115,8 @@ public final class CrmadminTool implements PacemakerCommand {
     String node = CibFragments.spelling(cluster.query(""), line.getOptionValue("status"));
     Element controller = cluster.controllerState();
     if (!controller.attribute("node", "").equals(node)) {
-      // DRBD takes an answer as proof that the node can be reached.
+      // Wait while a silent node is still in the engine's view: DRBD takes this command's answer as
+      // proof that the node can be reached.
       controller =
           cluster.confirmedControllerState(
               PacemakerOptions.time(line, "timeout").filter(Duration::isPositive).orElse(TIMEOUT));
@@ -136,7 +137,7 @@ public final class CrmadminTool implements PacemakerCommand {
     return answer.end(ExitCode.OK);
   }
 
-  /** The node's state, as the closest state of Pacemaker's controller. */
+  /** The Pacemaker controller state, such as {@code S_IDLE}, that describes the node best. */
   private static String state(ClusterClient cluster, String node, String dc) throws AdminException {
     if (!dc.equals(node)) {
       return dc.isEmpty() ? "S_ELECTION" : "S_NOT_DC";

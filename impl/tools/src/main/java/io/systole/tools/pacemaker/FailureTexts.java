@@ -14,7 +14,7 @@ public final class FailureTexts {
 
   private FailureTexts() {}
 
-  /** Gives a failure Pacemaker's message after a prefix, if Pacemaker has one for it. */
+  /** Rewords a failure as {@code beginning} plus Pacemaker's message, if Pacemaker has one. */
   public static AdminException of(String beginning, AdminException failure) {
     String words =
         switch (ExitCode.of(failure)) {

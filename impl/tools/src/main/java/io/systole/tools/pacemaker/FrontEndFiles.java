@@ -39,8 +39,8 @@ public final class FrontEndFiles {
 
   /**
    * The schema by which {@code pcs} validates the XML output of commands. The schema of an older
-   * Pacemaker would reject Systole's output. This one covers only the envelope; the content of each
-   * command is in {@code schemas/output}.
+   * Pacemaker would reject Systole's output. This schema checks only the outer elements; the
+   * schemas for the content are in {@code schemas/output}.
    */
   private static final String RESULT =
       """

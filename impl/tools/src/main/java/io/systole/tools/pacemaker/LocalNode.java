@@ -7,7 +7,7 @@ import io.systole.kernel.NodeName;
 import io.systole.tools.command.Context;
 import io.systole.xml.Element;
 
-/** Resolves the node of a command: the default node, and the spelling of a name. */
+/** Finds the node that a command applies to, and the cluster's spelling of a node's name. */
 public final class LocalNode {
 
   /** The variable with an agent's target node, which may differ from the local node. */
@@ -34,7 +34,7 @@ public final class LocalNode {
       return CibFragments.spelling(
           Element.of("cib").plus(context.cluster().query("configuration")), name);
     } catch (AdminException e) {
-      // The fencer and the attribute manager also serve while the CIB can't be read.
+      // Keep the name as given: the fencer and the attribute manager work without the CIB.
       if (e.kind() == Kind.UNAVAILABLE || e.kind() == Kind.NOT_ALLOWED) {
         return name;
       }

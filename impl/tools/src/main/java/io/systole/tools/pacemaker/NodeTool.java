@@ -46,7 +46,7 @@ public final class NodeTool implements PacemakerCommand {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    // Agents ask for the partition by "-l -p".
+    // Agents pass both -l and -p to list the nodes of the partition.
     String asked =
         line.hasOption("list") && line.hasOption("partition")
             ? "partition"
@@ -82,12 +82,15 @@ public final class NodeTool implements PacemakerCommand {
     return answer.end(ExitCode.OK);
   }
 
-  /** Pacemaker reports the node id 0 when it is asked for a name. */
+  /** Adds a node's name to the answer. As in Pacemaker, the XML has the node id 0. */
   private static void addName(Answer answer, String name) {
     answer.add(name, Element.of("node-info", "nodeid", "0", "uname", name));
   }
 
-  /** The text output avoids the CIB, because agents ask for it just when nodes are lost. */
+  /**
+   * Lists the reachable nodes. Text output does not read the CIB, because agents run this command
+   * just when nodes are lost.
+   */
   private static void partition(Context context, Answer answer) throws AdminException {
     if (answer.isXml()) {
       List<Element> members =

@@ -13,7 +13,7 @@ public final class OptionAlias extends Option {
 
   private static final long serialVersionUID = 1;
 
-  /** The long options of the expansion. The alias's value is appended to the last option. */
+  /** The long options that replace the alias. The last of them gets the alias's value. */
   private final ImmutableList<String> meaning;
 
   /**

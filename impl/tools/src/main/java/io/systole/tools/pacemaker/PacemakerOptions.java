@@ -21,14 +21,12 @@ public final class PacemakerOptions {
 
   private final Options options = new Options();
 
-  /** An option without a value. */
   public PacemakerOptions flag(String letter, String name, String what) {
     Option.Builder option = letter.isEmpty() ? Option.builder() : Option.builder(letter);
     options.addOption(option.longOpt(name).desc(what).get());
     return this;
   }
 
-  /** An option with a value. */
   public PacemakerOptions value(String letter, String name, String argument, String what) {
     Option.Builder option = letter.isEmpty() ? Option.builder() : Option.builder(letter);
     options.addOption(option.longOpt(name).hasArg().argName(argument).desc(what).get());
@@ -53,7 +51,7 @@ public final class PacemakerOptions {
     return valueAlias(letter, name, "", meaning);
   }
 
-  /** Adds an alias whose value goes to the last option of {@code meaning}, if there is any. */
+  /** Adds an alias for the options in {@code meaning}. The last of them gets the alias's value. */
   public PacemakerOptions valueAlias(
       String letter, String name, String argument, String... meaning) {
     options.addOption(new OptionAlias(letter, name, argument, ImmutableList.copyOf(meaning)));

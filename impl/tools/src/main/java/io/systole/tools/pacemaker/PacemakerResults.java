@@ -14,7 +14,6 @@ public final class PacemakerResults {
 
   private PacemakerResults() {}
 
-  /** Writes a result and the exit status. */
   public static void print(Context context, List<Element> content, ExitCode code) {
     print(context.terminal(), context.request(), content, code);
   }

@@ -78,7 +78,7 @@ public final class PacemakerdTool implements PacemakerCommand {
             .build());
   }
 
-  /** Front ends merge the options of all daemons, so the scheduler lists all cluster options. */
+  /** A daemon's metadata. The scheduler's has all cluster options; front ends merge the lists. */
   private static Element metadata(String daemon) throws AdminException {
     return switch (daemon) {
       case "pacemaker-fenced" -> OptionListing.FENCING.metadata(daemon);

@@ -53,7 +53,7 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
   public Incidents ask(Context context, CommandLine line) throws AdminException {
     boolean one = !line.getArgList().isEmpty();
     String word = one ? context.oneArgument(line, "N") : "1";
-    // An id may name an incident older than the default span, so search all times.
+    // An incident's id may refer to a time before the default span, so search since 1970.
     String from = Ints.tryParse(word) == null ? "1970-01-02" : FROM;
     Incidents all = Incidents.read(context, ReportOptions.read(context, line, from));
     if (PictureFile.isAsked(line)) {

@@ -14,7 +14,7 @@ import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** Reads {@code --at} and its related options, and prints the source of the answer. */
+/** Reads {@code --at} and its related options, and prints which record was used for that time. */
 public final class PastTimeOptions {
 
   private static final String AT = "at";
@@ -61,7 +61,7 @@ public final class PastTimeOptions {
             !line.hasOption("no-ssh")));
   }
 
-  /** Prints the time and the source of an answer, and the later events that it omits. */
+  /** Prints the requested time, the record used for it, and any events after that record. */
   public static void printBasis(Context context, Moment moment) {
     Terminal terminal = context.terminal();
     TimelineCommand.warn(context, moment.gaps());

@@ -37,7 +37,7 @@ public final class ReportCommand implements Command, PacemakerCommand {
     return "Collect logs and state of all nodes in one archive";
   }
 
-  /** sosreport passes {@code --sos-mode}, which turns off the log search in Pacemaker. */
+  /** Accepts {@code --sos-mode}, which sosreport passes to turn off Pacemaker's log search. */
   @Override
   public Options options() {
     Options pacemakers =

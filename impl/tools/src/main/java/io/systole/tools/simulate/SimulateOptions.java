@@ -86,7 +86,7 @@ final class SimulateOptions {
     flag("a", "all-actions", "Draw actions as well that nothing asks for.");
   }
 
-  // The request
+  // The methods below read a parsed command line.
 
   /**
    * Builds the request from the options.

@@ -77,8 +77,8 @@ final class SimulateRun {
   }
 
   /**
-   * Uses the result of the whole CIB. Scores, XML and files cannot be filtered, so they still come
-   * from the part that the user may read.
+   * Corrects a simulation of the user's part of the CIB with the result for the whole CIB. Scores,
+   * XML and files cannot be filtered, so they still come from the user's part.
    */
   private SimulationResult corrected(SimulationResult own, SimulationResult real, Request request) {
     boolean unfiltered =

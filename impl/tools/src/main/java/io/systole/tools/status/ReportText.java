@@ -56,7 +56,7 @@ final class ReportText {
                 .map(one -> name(PlainText.line(one.resource())) + one.text())));
     text.section("Failover", failovers(report.failovers()));
     text.section("Fail counts", report.failCounts().stream().map(text::failCount));
-    // Only manual bans are shown, since they are easily forgotten. Others are by design.
+    // Show only bans made by a command, which are easily forgotten. Other bans are intended.
     text.section(
         "Bans by hand",
         report.bans().stream()
@@ -74,7 +74,7 @@ final class ReportText {
     return text.lines;
   }
 
-  /** Shortens a long list, which would hide the services that cannot fail over. */
+  /** The failover lines. A long list is shortened to the impossible failovers and the slowest. */
   private static Stream<String> failovers(List<Failover> all) {
     List<Failover> possible = all.stream().filter(Failover::isPossible).toList();
     if (possible.size() <= MAX_FAILOVERS) {
@@ -94,7 +94,7 @@ final class ReportText {
     return name(one.service()) + one.text();
   }
 
-  /** Adds the problems. {@code TOO_MANY}, the highest alarm, also appears below the headline. */
+  /** Adds the problems. The worst kind, {@code TOO_MANY}, is repeated below the first line. */
   private void problems(List<Problem> problems) {
     lines.addAll(
         1,

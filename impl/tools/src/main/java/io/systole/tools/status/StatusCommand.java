@@ -139,12 +139,11 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, Histor
     }
   }
 
-  /** The output of {@code --watch}. */
   private final class Screen implements Drawing {
     private final Context context;
     private final CommandLine line;
 
-    /** The last CIB, if its status shows elapsed times and so has to be drawn again. */
+    /** The CIB that was last drawn, if its status shows elapsed times that need refreshing. */
     private Optional<Element> timed = Optional.empty();
 
     Screen(Context context, CommandLine line) {

@@ -31,7 +31,6 @@ public final class SummaryText {
     this(terminal, ZoneId.systemDefault());
   }
 
-  /** Shows times in the given time zone. */
   SummaryText(Terminal terminal, ZoneId zone) {
     this.terminal = terminal;
     this.zone = zone;

@@ -39,7 +39,7 @@ public final class StoreAcceptCommand implements Command {
     } else if (line.hasOption("dry-run")) {
       terminal.line("Nothing was changed.");
     } else {
-      // A script gets no prompt: running the command counts as consent.
+      // Ask only on a terminal. In a script, running the command counts as consent.
       if (Confirmation.canAsk() && status.waitsFor("needs-consent")) {
         Confirmation.require(
             line,

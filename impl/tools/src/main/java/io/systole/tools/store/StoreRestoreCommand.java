@@ -56,7 +56,6 @@ public final class StoreRestoreCommand implements Command {
         saved.summary().keys());
   }
 
-  /** Restores the store, and prints the new revision. */
   public static void restore(Context context, SavedStore saved) throws AdminException {
     long revision = saved.restore(context);
     context.terminal().line("The store is restored. Its revision is now " + revision + ".");

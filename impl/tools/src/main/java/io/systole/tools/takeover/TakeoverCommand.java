@@ -99,7 +99,7 @@ public final class TakeoverCommand implements Command {
     context.terminal().document(Xml.writeBare(Element.of("trial").withChildren(found)));
   }
 
-  /** The blocking problems that a node's trial has found. Warnings are printed instead. */
+  /** Returns the findings of a node's checks that block the takeover, and prints the warnings. */
   private static List<String> problems(Takeover takeover, NodeShell node, Element trial) {
     List<String> problems = new ArrayList<>();
     for (Element found : trial.children()) {
@@ -177,7 +177,7 @@ public final class TakeoverCommand implements Command {
     }
     if (to == ClusterManager.PACEMAKER) {
       obstacles.addAll(ownRemoteNodes(takeover, cib));
-      // Pacemaker's own schema files are set aside now, with the suffix .pacemaker.
+      // While Systole is in charge, Pacemaker's own schema files have the suffix .pacemaker.
       String schema = cib.attribute("validate-with", "");
       if (takeover
           .here()

@@ -90,7 +90,6 @@ public final class RecordCommand implements Command {
     return folder.get().toString();
   }
 
-  /** Sleeps for the given time. */
   private static void pause(Duration span) throws AdminException {
     try {
       boolean _ = new CountDownLatch(1).await(span.toMillis(), TimeUnit.MILLISECONDS);

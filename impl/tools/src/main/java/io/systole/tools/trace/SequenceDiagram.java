@@ -43,7 +43,6 @@ final class SequenceDiagram {
         .forEach(who -> lanes.put(who, lanes.size()));
   }
 
-  /** The SVG document. */
   static String of(ImmutableList<TraceStep> steps) {
     return new SequenceDiagram(steps).draw();
   }
@@ -131,7 +130,6 @@ final class SequenceDiagram {
     }
   }
 
-  /** Returns the tooltip of a step. */
   private static Element title(TraceStep step) {
     return Element.builder("title")
         .text(step.who() + " " + step.action() + " " + TraceStep.brief(step.args()))

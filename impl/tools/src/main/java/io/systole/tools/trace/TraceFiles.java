@@ -58,7 +58,6 @@ record TraceFiles(ImmutableList<Path> files) {
     }
   }
 
-  /** Each trace's lines. */
   ImmutableList<ImmutableList<String>> read() throws AdminException {
     ImmutableList.Builder<ImmutableList<String>> traces = ImmutableList.builder();
     for (Path file : files) {

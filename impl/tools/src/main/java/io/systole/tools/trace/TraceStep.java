@@ -14,7 +14,7 @@ import java.util.Optional;
  * A parsed line of a trace, prepared for display.
  *
  * @param index the line's number
- * @param who node, machine and, after a restart, incarnation; empty for a fault
+ * @param who the state machine that took the step; {@code NOBODY} for a fault
  * @param action the event's or the fault's name
  * @param cause a description of the event's cause
  * @param awaits the message that caused the step

@@ -74,7 +74,6 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
         .option(OutputFormat.option());
   }
 
-  /** The results of all traces. */
   public record Verdicts(ImmutableList<Verdict> traces) {}
 
   record Verdict(String name, TraceReport report, Optional<SpecCheck.Report> spec) {
@@ -175,7 +174,7 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
           all.set(i, verdict.with(ofSteps, ofRuns.get(verdict.name())));
         }
       }
-      // Drop the verdict "all together" if it would show OK although a file has a problem.
+      // Omit the summary line "all together" if it would show OK although a file has a problem.
       if (all.size() > files.files().size()
           && !all.stream().allMatch(Verdict::isGood)
           && all.getLast().isGood()) {
@@ -195,7 +194,10 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
     return ImmutableList.copyOf(all);
   }
 
-  /** Checks whole runs. Traces of single roles form one run; any other trace is its own run. */
+  /**
+   * Checks properties of whole runs. Traces that each cover one role are checked together as one
+   * run. Any other trace is a run of its own, unless {@code together} is set.
+   */
   private static ImmutableListMultimap<String, TraceProblem> ofRuns(
       Map<String, List<String>> traces, boolean together) throws JsonException {
     ImmutableListMultimap.Builder<String, TraceProblem> problems = ImmutableListMultimap.builder();

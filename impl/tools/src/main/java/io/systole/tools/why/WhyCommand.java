@@ -62,7 +62,7 @@ public final class WhyCommand implements ReadingCommand<Reasons>, HistoricalComm
         : ReadingCommand.super.run(context, line);
   }
 
-  /** Checks the arguments, and returns the node after {@code on}. */
+  /** Checks the arguments, and returns NODE if they are {@code RESOURCE on NODE}. */
   static Optional<String> onNode(CommandLine line) throws AdminException {
     List<String> words = line.getArgList();
     boolean onNode = words.size() == 3 && words.get(1).equals("on");

@@ -134,7 +134,7 @@ public final class AttrdUpdaterTool implements PacemakerCommand {
         line.hasOption("private"), PacemakerOptions.time(line, "delay").map(Duration::toMillis));
   }
 
-  /** The names of the attributes to change. An update by name needs no query. */
+  /** The names of the attributes to change. Setting one by its name does not query the daemon. */
   private static ImmutableList<String> changed(
       Context context, CommandLine line, String node, boolean deletes) throws AdminException {
     if (!line.hasOption("pattern")) {
@@ -142,7 +142,7 @@ public final class AttrdUpdaterTool implements PacemakerCommand {
       if (line.hasOption("utilization")) {
         return ImmutableList.of(UtilizationAttributes.attribute(name));
       }
-      // A query also shows a utilization of this name, so a deletion removes it too.
+      // Also delete a utilization attribute of this name, since a query would still show it.
       return deletes
               && known(context, line, node).stream().anyMatch(AttrdUpdaterTool::isUtilization)
           ? ImmutableList.of(name, UtilizationAttributes.attribute(name))

@@ -78,8 +78,8 @@ public final class AttributeTool implements PacemakerCommand {
   /**
    * The attribute that a command refers to.
    *
-   * @param names selects the name-value pairs that the command applies to
-   * @param name the name for a newly created attribute
+   * @param names selects the existing name-value pairs to read or change
+   * @param name the attribute's name, used if the attribute has to be created
    */
   private record Asked(
       AttributeLocation home, Predicate<Element> names, String name, Answer answer) {}
@@ -257,7 +257,10 @@ public final class AttributeTool implements PacemakerCommand {
         answer.note("  Value: " + pair.attribute("value", "") + " \t(id=" + pair.id() + ")"));
   }
 
-  /** Uses a given name without a lookup: the attribute may not have reached the CIB yet. */
+  /**
+   * Sets or deletes transient attributes. A given name is not looked up in the CIB, which may not
+   * have the attribute yet.
+   */
   private static void setTransient(CibAccess access, Asked asked, Optional<String> value)
       throws AdminException {
     List<String> names =

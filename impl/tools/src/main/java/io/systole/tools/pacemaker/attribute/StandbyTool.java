@@ -61,7 +61,7 @@ public final class StandbyTool implements PacemakerCommand {
     return new AttributeTool().run(context, same);
   }
 
-  /** Whether the effective standby value is the permanent one, in the configuration. */
+  /** Whether the node's standby is set in the configuration, and not overridden until reboot. */
   private static boolean isPermanent(Context context, CommandLine line) throws AdminException {
     Element cib = context.cib().query("");
     return CibFragments.node(cib, LocalNode.orNamed(context, line.getOptionValue("node", "")))

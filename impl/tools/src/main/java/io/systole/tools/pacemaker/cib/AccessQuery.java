@@ -66,7 +66,7 @@ final class AccessQuery {
                 "Give color, text, namespace or auto."));
   }
 
-  /** The position of the requested element, as child indexes from the CIB's root. */
+  /** The child indexes that lead from the CIB's root to the element that the options select. */
   private static List<Integer> place(Cib cib, CommandLine line) throws AdminException {
     String path = line.getOptionValue("xpath");
     String scope = line.getOptionValue("scope", "");

@@ -34,7 +34,7 @@ public final class CibTool implements PacemakerCommand {
   private static final String FAILED = "CIB API call failed: ";
   private static final String OUTPUT = "output";
 
-  /** The most attempts to apply a patchset without versions, if other changes intervene. */
+  /** The most attempts to apply an unversioned patchset while others keep changing the CIB. */
   private static final int MAX_PATCH_TRIES = 50;
 
   private static final ImmutableList<String> COMMANDS =
@@ -53,7 +53,10 @@ public final class CibTool implements PacemakerCommand {
           "md5-sum",
           "md5-sum-versioned");
 
-  /** The longest wait of a versioned patch for a fencing. DRBD's handler does not retry. */
+  /**
+   * How long a patchset with versions waits for a pending fencing. It is long because DRBD's
+   * handler does not retry.
+   */
   private static final Duration VERSIONED_PATCH = Duration.ofMinutes(5);
 
   @Override
@@ -310,7 +313,7 @@ public final class CibTool implements PacemakerCommand {
                 .plus(document));
   }
 
-  /** An XPath for the elements with the document's name and all of its attributes. */
+  /** An XPath for the elements whose name and attributes match those of {@code document}. */
   private static String likeness(CommandLine line, Element document) {
     CibSection section = CibSection.of(line.getOptionValue("scope", "")).orElse(CibSection.WHOLE);
     StringBuilder path = new StringBuilder("/cib");
@@ -326,7 +329,7 @@ public final class CibTool implements PacemakerCommand {
     return path.toString();
   }
 
-  /** Without --allow-create, the document's root element must exist; its children need not. */
+  /** Fails unless the section has an element with the name and id of {@code document}. */
   private static void needed(Context context, String section, Element document)
       throws AdminException {
     Element there = context.cib().query(section);

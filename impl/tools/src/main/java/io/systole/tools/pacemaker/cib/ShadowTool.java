@@ -257,7 +257,10 @@ public final class ShadowTool implements PacemakerCommand {
             + "\n");
   }
 
-  /** The cluster assigns the version, so that no concurrent change is lost unnoticed. */
+  /**
+   * Writes the shadow copy to the cluster. The cluster assigns the version, so that no concurrent
+   * change is lost unnoticed.
+   */
   private static void commit(Context context, CommandLine line, ShadowCopy copy)
       throws AdminException {
     Element cib = read(copy);

@@ -48,8 +48,8 @@ public final class DlmFencingTool implements PacemakerCommand {
     }
 
     /**
-     * Whether the node was turned off or rebooted since it failed. A jump of the clock can only
-     * cause an extra fencing, or accept a fencing that is older than the failure but still valid.
+     * Whether {@code fencing} turned the node off or rebooted it after it failed. A clock jump is
+     * harmless: it causes an extra fencing, or accepts an earlier fencing that is still valid.
      */
     boolean isMetBy(ValidFencing fencing, Instant now) {
       return !fencing.action().equals("on")

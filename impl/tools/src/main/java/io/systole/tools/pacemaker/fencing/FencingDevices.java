@@ -140,7 +140,7 @@ final class FencingDevices {
     output.done();
   }
 
-  /** One level per node that matches the target, since the fencer knows nodes only by name. */
+  /** A fencing level for each node that the target matches: the fencer knows only node names. */
   private ImmutableList<Element> levels(String target, String index) throws AdminException {
     ImmutableList<Element> levels =
         nodes(target).stream()

@@ -42,7 +42,7 @@ final class FencingEvents {
             .collect(ImmutableList.toImmutableList());
   }
 
-  /** Prints the last success. XML adds pending fencings, for the agent {@code controld}. */
+  /** Prints the last successful fencing. XML adds pending ones, for the agent {@code controld}. */
   void showLatest() {
     Stream<Element> pending = operations.stream().filter(o -> output.xml() && isPending(o));
     show(Stream.concat(pending, latest(false).stream()).toList());

@@ -23,7 +23,7 @@ import org.apache.commons.cli.Options;
 /** {@code stonith_admin}: fences by hand, and manages fence devices and the history. */
 public final class FencingTool implements PacemakerCommand {
 
-  /** Exactly one of these options is given. The other options modify it. */
+  /** The options that select an operation. A command line must have exactly one of them. */
   private static final ImmutableList<String> COMMANDS =
       ImmutableList.of(
           "fence",

@@ -52,7 +52,7 @@ record MonitorDisplay(
     }
   }
 
-  /** The CIB to display. For a user with access lists, the states come from the whole CIB. */
+  /** The CIB to display. With access lists: the user's part, with states from the whole CIB. */
   static Element displayed(CibAccess access, Element read) throws AdminException {
     return access
         .askIfRestricted(new DisplayedPart.Displayed())
@@ -72,7 +72,7 @@ record MonitorDisplay(
     ExitCode code = ExitCode.OK;
     switch (format) {
       case NONE -> {
-        // Only the exit status shows whether there is a cluster.
+        // Print nothing. The exit status shows whether the cluster is available.
       }
       case TEXT -> {
         TextOutline text = new TextOutline();

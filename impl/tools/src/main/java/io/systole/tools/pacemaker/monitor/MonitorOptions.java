@@ -18,7 +18,6 @@ import org.apache.commons.cli.Options;
 /** The display options of {@code crm_mon}. */
 final class MonitorOptions {
 
-  /** The output formats. */
   enum Format {
     TEXT,
     XML,
@@ -159,7 +158,7 @@ final class MonitorOptions {
         case "neg-locations" ->
             include(option.getValue() == null ? "bans" : "bans:" + option.getValue());
         default -> {
-          // This option does not select sections.
+          // The other options do not affect which sections are shown.
         }
       }
     }
@@ -175,7 +174,7 @@ final class MonitorOptions {
     return format.isXml() ? Section.ALL : USUAL;
   }
 
-  /** The sections for "all". Text output shows the options only if they are named. */
+  /** The sections that "all" selects. Text output omits the section of the cluster options. */
   private ImmutableSet<Section> everything() {
     return format == Format.TEXT
         ? Sets.immutableEnumSet(Sets.difference(Section.ALL, Set.of(Section.OPTIONS)))

@@ -54,7 +54,7 @@ final class AgentAction {
 
   private static final String LEVEL = "OCF_CHECK_LEVEL";
 
-  /** The trace of a database's start is far longer than the output that a daemon keeps. */
+  /** How much agent output is kept. A database's start trace needs far more than daemons keep. */
   private static final int KEPT_TRACE_BYTES = 8 << 20;
 
   private AgentAction() {}
@@ -75,7 +75,6 @@ final class AgentAction {
         .get();
   }
 
-  /** Runs the agent, and returns its exit status. */
   static ExitCode run(Context context, CommandLine line, String what, Answer answer)
       throws AdminException {
     String action =
@@ -167,7 +166,7 @@ final class AgentAction {
     return variables;
   }
 
-  /** The {@code NAME=VALUE} arguments. The parser mistakes the first one for the check level. */
+  /** The {@code NAME=VALUE} arguments, including one that the parser took as an option's value. */
   private static Map<String, String> overrides(CommandLine line, String what)
       throws AdminException {
     return pairs(

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * {@code crm_resource --digests}. Front ends write the digests into the history to change a
- * parameter without a restart.
+ * {@code crm_resource --digests}: prints the digests of a resource's parameters. Front ends write
+ * them into the operation history, so that a changed parameter causes no restart.
  */
 final class ParameterDigests {
 

@@ -139,7 +139,7 @@ final class ResourceParameter {
     }
   }
 
-  /** Also raises the epoch: in Pacemaker, even an identical replacement is a change. */
+  /** Replaces the resource and raises the CIB's epoch, as Pacemaker does even without a change. */
   private void replace(Element resource) throws AdminException {
     request
         .access()
@@ -166,7 +166,10 @@ final class ResourceParameter {
     return ImmutableSet.copyOf(all);
   }
 
-  /** The elements in which to change the value. A child's meta-attribute overrides its parent's. */
+  /**
+   * The resource elements in which to change the value. For a meta-attribute they include the
+   * children that set it, since their values override the parent's.
+   */
   private List<Element> owners(Resource resource, String verb) throws AdminException {
     Element named = request.element(resource);
     if (kind != SetKind.OPTIONS || request.has("force")) {

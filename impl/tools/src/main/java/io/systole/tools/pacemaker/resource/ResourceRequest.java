@@ -101,7 +101,7 @@ record ResourceRequest(
     return instances().stream().flatMap(Running::primitives).toList();
   }
 
-  /** The nodes on which the named resource is active, in node order. For a bundle, its hosts. */
+  /** The nodes where the resource is active (or promoted), in order. For a bundle, its hosts. */
   List<Node> places(boolean promoted) throws AdminException {
     return Running.nodes(instances(), promoted);
   }

@@ -16,7 +16,6 @@ import org.apache.commons.cli.CommandLine;
  */
 public record DateText(Form form, boolean offset) {
 
-  /** The ways to write a date. */
   public enum Form {
     CALENDAR,
     ORDINAL,

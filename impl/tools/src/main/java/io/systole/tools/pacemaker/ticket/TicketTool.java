@@ -169,7 +169,7 @@ public final class TicketTool implements PacemakerCommand {
         case STANDBY -> set.put(STANDBY, "true");
         case "activate" -> set.put(STANDBY, "false");
         default -> {
-          // The other options set no attribute by themselves.
+          // The other options set no ticket attribute here; --set-attr is handled below.
         }
       }
     }
