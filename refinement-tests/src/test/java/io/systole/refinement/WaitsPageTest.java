@@ -71,20 +71,20 @@ class WaitsPageTest {
       """
       AgentDescriptions.FRESH CibRole.REJOIN CorosyncEngine.BUSY CorosyncEngine.RETRY
       DeviceParameters.LONGEST EpochGroup.RETRY FencerMessages.LONGEST_TIMEOUT
-      LoginRules.FIRST_DELAY LoginRules.FORGOTTEN LoginRules.LONGEST_DELAY Logins.TOKEN_LIFE
-      LoopWatchdog.LIMIT JoinedGroup.RETRY Memberships.KEPT MessagingClient.RETRY
+      LoginThrottle.FIRST_DELAY LoginThrottle.FORGOTTEN LoginThrottle.LONGEST_DELAY Logins.TOKEN_LIFE
+      LoopWatchdog.LIMIT JoinedGroup.RETRY GroupMembershipCache.KEPT MessagingClient.RETRY
       NodeConfiguration.DEFAULT_TIMEOUT NodeHealth.INTERVAL CurrentConfiguration.INTERVAL
       RemoteDialer.FIRST_PAUSE RemoteDialer.LONGEST_PAUSE RoleLink.FIRST_RETRY RoleLink.LAST_RETRY
-      StateKeeper.ATTRIBUTES_ALONE StateKeeper.FIRST_LOOK StateKeeper.LONGEST_WAIT StateKeeper.LOOK
+      StateSnapshotRecorder.ATTRIBUTES_ALONE StateSnapshotRecorder.FIRST_LOOK StateSnapshotRecorder.LONGEST_WAIT StateSnapshotRecorder.LOOK
       RoleLink.SLOWEST_RETRY StoreServer.TICK SupervisionReader.URGENT_PINGS WatchHub.PROGRESS
-      Connections.LOG_PAUSE Connections.SWEEP Logins.SECRET_LIFE StoreSize.DEFAULT_HISTORY
+      ConnectionLimiter.LOG_PAUSE ConnectionLimiter.SWEEP Logins.SECRET_LIFE StoreSize.DEFAULT_HISTORY
       ControllerGroups.REJOIN ResultGathering.PER_PROBE StandstillWatch.NOISE
       ConditionLog.QUIET PeerLinks.INTERVAL ReadinessState.NEAR ReadinessMachine.ROUND_INTERVAL
       SelfSigned.VALIDITY CertificateFile.NOTICE RemoteAccess.RETRY
       AgentDescriptions.FRESH_FOR_A_START
-      ProbeFirst.NO_QUEUE RelayedSecrets.REREAD RemoteRelay.POKE_INTERVAL
+      RemoteCallGate.NO_QUEUE RelayedSecrets.REREAD RemoteRelay.POKE_INTERVAL
       EngineQuorum.DETECTION EngineTimes.FEED_DELAY CurrentConfiguration.WRITING
-      Patience.LENGTH SignsOfLife.INTERVAL KeptAnswer.FRESH KeptAnswer.INTEREST RunRecorder.RENEWAL
+      ConsensusTimeRaise.LENGTH SignsOfLife.INTERVAL CachedAnswer.FRESH CachedAnswer.INTEREST RunRecorder.RENEWAL
       Heartbeats.INTERVAL ForcedGather.POLL EvidenceShell.FIRST_PAUSE EvidenceShell.LONGEST_PAUSE
       ControllerEffect.StartTimer FencingEffect.StartTimer JoinEffect.StartTimer
       TransitionEffect.StartActionTimer PlannerEffect.StartTimer OrdersEffect.StartPendingTimer

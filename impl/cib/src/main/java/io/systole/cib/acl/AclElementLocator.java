@@ -28,7 +28,9 @@ record AclElementLocator(Element tree, ImmutableList<ImmutableList<Integer>> pla
     }
   }
 
-  /** @param parts the elements to locate, each nested in its ancestors below the root */
+  /**
+   * @param parts the elements to locate, each nested in its ancestors below the root
+   */
   static AclElementLocator of(Element root, ImmutableList<Element> parts) {
     Element tree = root;
     ImmutableList.Builder<ImmutableList<Integer>> places = ImmutableList.builder();

@@ -162,7 +162,9 @@ public final class ConfigurationMerge {
         .toList();
   }
 
-  /** @param own the section's current objects, without the parts that the merge must not change */
+  /**
+   * @param own the section's current objects, without the parts that the merge must not change
+   */
   private List<Element> mergeSection(
       String name, List<Element> own, List<Element> goal, boolean keepsEquivalents) {
     List<Element> whole = objects(current, name);

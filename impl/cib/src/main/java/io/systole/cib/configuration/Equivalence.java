@@ -40,7 +40,9 @@ public final class Equivalence {
 
   private final Set<String> referenced = new TreeSet<>();
 
-  /** @param configurations those to compare; an id is not ignored if one of them refers to it */
+  /**
+   * @param configurations those to compare; an id is not ignored if one of them refers to it
+   */
   public Equivalence(Element... configurations) {
     Stream.of(configurations)
         .flatMap(Element::descendants)
@@ -62,7 +64,9 @@ public final class Equivalence {
     return essence(element, false);
   }
 
-  /** @param hasSibling whether a sibling has the same tag. A set's id then decides precedence */
+  /**
+   * @param hasSibling whether a sibling has the same tag. A set's id then decides precedence
+   */
   private Element essence(Element element, boolean hasSibling) {
     List<Element> children = element.children().stream().filter(child -> !isEmpty(child)).toList();
     Set<String> kinds = new TreeSet<>();

@@ -33,7 +33,9 @@ public final class ResolvedConfiguration {
     this.options = ClusterOptions.of(cib, nowEpochSeconds);
   }
 
-  /** @param nowEpochSeconds the moment for which rules are evaluated */
+  /**
+   * @param nowEpochSeconds the moment for which rules are evaluated
+   */
   public static ResolvedConfiguration of(Element cib, long nowEpochSeconds) {
     return new ResolvedConfiguration(cib, nowEpochSeconds);
   }

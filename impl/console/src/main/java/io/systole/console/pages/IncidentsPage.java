@@ -149,8 +149,6 @@ final class IncidentsPage {
   }
 
   private static Html detail(Incident one) {
-    Map<String, Timeline.Event> byId = new TreeMap<>();
-    one.events().forEach(event -> byId.put(event.id(), event));
     return all(
         Widgets.answer(
             isOpen(one) ? Tone.DOWN : one.tasks().isEmpty() ? Tone.GOOD : Tone.WARNING,
@@ -185,39 +183,44 @@ final class IncidentsPage {
                     .limit(Widgets.MAX_ITEMS)
                     .map(outage -> tag("p.quiet", outage.service(), ": ", outage.sharesText())))),
         PastPage.plans(one.plans()),
-        Widgets.cardWith(
-            "Chain of causes",
-            when(
-                one.events().size() > MAX_EVENTS,
-                tag("span.quiet", MAX_EVENTS, " of ", one.events().size(), " events")),
-            Widgets.table(
-                "Events",
-                List.of("After", "Node", "Level", "Event"),
-                one.events().stream()
-                    .limit(MAX_EVENTS)
-                    .map(event ->
-                        tag(
-                            "tr",
-                            attr("id", "event-" + event.id()),
-                            Widgets.cells(
-                                Widgets.duration(
-                                    Duration.between(one.noticed(), event.time()).toMillis()),
-                                Widgets.nodeLink(event.node()),
-                                Widgets.state(
-                                    JournalLists.tone(event.level()),
-                                    StateLabels.of(event.level())),
-                                all(
-                                    JournalLists.text(event),
-                                    JournalLists.output(event),
-                                    event
-                                        .cause()
-                                        .map(byId::get)
-                                        .map(cause ->
-                                            tag(
-                                                "p.quiet",
-                                                "because: ",
-                                                Widgets.link(
-                                                    "#event-" + Fields.encode(cause.id()),
-                                                    EventTexts.brief(cause.facts())))))))))));
+        causes(one));
+  }
+
+  private static Html causes(Incident one) {
+    Map<String, Timeline.Event> byId = new TreeMap<>();
+    one.events().forEach(event -> byId.put(event.id(), event));
+    return Widgets.cardWith(
+        "Chain of causes",
+        when(
+            one.events().size() > MAX_EVENTS,
+            tag("span.quiet", MAX_EVENTS, " of ", one.events().size(), " events")),
+        Widgets.table(
+            "Events",
+            List.of("After", "Node", "Level", "Event"),
+            one.events().stream()
+                .limit(MAX_EVENTS)
+                .map(event ->
+                    tag(
+                        "tr",
+                        attr("id", "event-" + event.id()),
+                        Widgets.cells(
+                            Widgets.duration(
+                                Duration.between(one.noticed(), event.time()).toMillis()),
+                            Widgets.nodeLink(event.node()),
+                            Widgets.state(
+                                JournalLists.tone(event.level()), StateLabels.of(event.level())),
+                            all(
+                                JournalLists.text(event),
+                                JournalLists.output(event),
+                                event
+                                    .cause()
+                                    .map(byId::get)
+                                    .map(cause ->
+                                        tag(
+                                            "p.quiet",
+                                            "because: ",
+                                            Widgets.link(
+                                                "#event-" + Fields.encode(cause.id()),
+                                                EventTexts.brief(cause.facts()))))))))));
   }
 }

@@ -99,7 +99,9 @@ final class RemoteRelay implements NodeExecutor {
   record Parts(
       NodeName node, ExecutorStore store, RemoteConnection connection, LongSupplier dates) {}
 
-  /** @param copy the remote executor's state as far as this host knows it */
+  /**
+   * @param copy the remote executor's state as far as this host knows it
+   */
   RemoteRelay(RoleContext context, Parts parts, ExecutorState copy, Listener listener) {
     this.node = parts.node();
     this.store = parts.store();

@@ -25,7 +25,7 @@ import org.pcollections.TreePSet;
 
 /**
  * Converts the executor's journal entries to and from XML. {@link #recall} undoes {@link
- * #of(RememberResource)} and {@link #of(RememberOrders)}.
+ * #of(RememberResource)} and {@link #of(RememberOrder)}.
  */
 public final class ExecutorJournalCodec {
 

@@ -38,7 +38,9 @@ public final class ClusterHealth {
     this(cluster, (_, _) -> false);
   }
 
-  /** @param lost which instances count as lost on a node, although the CIB shows no loss yet */
+  /**
+   * @param lost which instances count as lost on a node, although the CIB shows no loss yet
+   */
   public ClusterHealth(ClusterState cluster, BiPredicate<Resource, Node> lost) {
     this.lost = lost;
     this.cluster = cluster;

@@ -81,7 +81,7 @@ final class ClusterDisplayTest {
     only(Section.NODES);
     String text =
         shown(
-            CLUSTER
+            CibBuilder.nodes("n1")
                 .option("node-health-strategy", strategy)
                 .option("node-health-red", "-100")
                 .option("node-health-yellow", "-10")

@@ -41,7 +41,7 @@ class ClaimSortingTest {
     cib.state("n1", LedgerCib.DOWN);
     ledger.entries("migrate_from n2 open");
     ledger.claim("vm", "n1", Claim.Role.LEFT).claim("vm", "n2", Claim.Role.STARTED);
-    assertEquals("doubts n1", sorted());
+    assertEquals("assumes n1", sorted());
   }
 
   @Test
@@ -55,7 +55,7 @@ class ClaimSortingTest {
   void aLostInstanceCountsAsActiveIfItsCloneIsNotified() {
     cib.resources(cloned("webs", primitive("web"), "notify=true")).lost("n1");
     ledger.claim("web", "n1", Claim.Role.STARTED);
-    assertEquals("doubts n1", sorted());
+    assertEquals("assumes n1", sorted());
   }
 
   @Test
@@ -85,7 +85,7 @@ class ClaimSortingTest {
     ledger.claim("vm", "n1", Claim.Role.STARTED).claim("vm", "n2", Claim.Role.STARTED);
     OpenClaims claims = OpenClaims.of(ledger.read());
     assertEquals(
-        "probes n2, doubts n1", words(claims.assumingActive(claims.probed().subList(0, 1))));
+        "probes n2, assumes n1", words(claims.assumingActive(claims.probed().subList(0, 1))));
   }
 
   /** A claim of the promoted role is one that no history of a plain primitive shows. */
@@ -95,7 +95,7 @@ class ClaimSortingTest {
       textBlock =
           """
           true  | start=0 demote=1! | ''
-          false | start=0 demote=1! | possiblyActive n1
+          false | start=0 demote=1! | assumes n1
           """)
   void aFailureThatLeavesAClaimIsRecoveredFromOrCounts(
       boolean managed, String history, String wanted) {
@@ -105,7 +105,7 @@ class ClaimSortingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"monitor, doubts n1", "stop, probes n1"})
+  @CsvSource({"monitor, assumes n1", "stop, probes n1"})
   void anExpiredFailureLeavesItsClaim(String task, String wanted) {
     cib.set("vm", "failure-timeout=1s").ran("n2", "vm", "start=0");
     cib.ran(

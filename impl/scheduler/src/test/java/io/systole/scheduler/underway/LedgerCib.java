@@ -85,11 +85,11 @@ final class LedgerCib {
     return this;
   }
 
-  /** The open claims in a few words, such as {@code probes n1, doubts n2}. */
+  /** The open claims in a few words, such as {@code probes n1, assumes n2}. */
   static String words(OpenClaims claims) {
     return Stream.concat(
             claims.probed().stream().map(one -> "probes " + one.node().name()),
-            claims.possiblyActive().stream().map(one -> "doubts " + one.node().name()))
+            claims.possiblyActive().stream().map(one -> "assumes " + one.node().name()))
         .collect(joining(", "));
   }
 

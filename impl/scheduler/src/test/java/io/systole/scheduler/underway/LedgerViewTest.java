@@ -35,18 +35,18 @@ class LedgerViewTest {
           start n1 open                               | runs start
           start n1 done kept                          | ''
           notify n1 lost                              | ''
-          start n1 lost                               | candidate [start] on [n1]
-          start n1 lost; notify n1 lost               | candidate [start] on [n1]
-          start n1 lost; start n2 done kept           | candidate [start] on [n1]
-          start n1 lost; stop n1 lost                 | candidate [start, stop] on [n1]
-          start n1 lost; stop n1 done kept            | candidate [start, stop] on []
-          start n1 lost; stop n1 done                 | candidate [start] on [n1]
-          start n1 lost; stop n1 open kept            | candidate [start, stop] on [], runs stop
-          promote n1 lost                             | candidate [promote] on [n1] promoted
-          promote n1 lost; demote n1 lost             | candidate [promote, demote] on [n1] promoted
-          promote n1 lost; demote n1 done kept        | candidate [promote, demote] on [n1]
-          promote n1 lost; stop n1 done kept          | candidate [promote, stop] on [] promoted
-          promote n1 lost; start n1 done kept         | candidate [promote] on [n1] promoted
+          start n1 lost                               | uncertain [start] on [n1]
+          start n1 lost; notify n1 lost               | uncertain [start] on [n1]
+          start n1 lost; start n2 done kept           | uncertain [start] on [n1]
+          start n1 lost; stop n1 lost                 | uncertain [start, stop] on [n1]
+          start n1 lost; stop n1 done kept            | uncertain [start, stop] on []
+          start n1 lost; stop n1 done                 | uncertain [start] on [n1]
+          start n1 lost; stop n1 open kept            | uncertain [start, stop] on [], runs stop
+          promote n1 lost                             | uncertain [promote] on [n1] promoted
+          promote n1 lost; demote n1 lost             | uncertain [promote, demote] on [n1] promoted
+          promote n1 lost; demote n1 done kept        | uncertain [promote, demote] on [n1]
+          promote n1 lost; stop n1 done kept          | uncertain [promote, stop] on [] promoted
+          promote n1 lost; start n1 done kept         | uncertain [promote] on [n1] promoted
           """)
   void aLostOperationIsInDoubtUntilItsStop(String entries, String wanted) {
     assertEquals(wanted, sorted(entries));
@@ -60,15 +60,15 @@ class LedgerViewTest {
           migrate_to n1 open                                       | migrates [migrate_to] SAME
           migrate_to n1 open; monitor n1 open                      | migrates [migrate_to] SAME, runs monitor
           migrate_to n1 open; stop n3 done kept                    | migrates [migrate_to] SAME
-          migrate_to n1 open digest=0                              | candidate [migrate_to] on [n1, n2], runs migrate_to
+          migrate_to n1 open digest=0                              | uncertain [migrate_to] on [n1, n2], runs migrate_to
           migrate_from n2 open digest=0                            | migrates [migrate_from] SAME
           migrate_to n1 done digest=0; migrate_from n2 open        | migrates [migrate_to, migrate_from] RESTART
-          migrate_to n1 failed                                     | candidate [migrate_to] on [n1, n2]
-          migrate_to n1 lost                                       | candidate [migrate_to] on [n1, n2]
-          migrate_to n1 done; stop n1 done kept                    | candidate [migrate_to, stop] on [n2]
+          migrate_to n1 failed                                     | uncertain [migrate_to] on [n1, n2]
+          migrate_to n1 lost                                       | uncertain [migrate_to] on [n1, n2]
+          migrate_to n1 done; stop n1 done kept                    | uncertain [migrate_to, stop] on [n2]
           migrate_from n2 done; stop n1 open kept                  | migrates [migrate_from, stop] SAME
           migrate_from n2 done; stop n1 done kept                  | migrates [migrate_from, stop] SAME
-          migrate_from n2 done; stop n2 done kept                  | candidate [migrate_from, stop] on [n1]
+          migrate_from n2 done; stop n2 done kept                  | uncertain [migrate_from, stop] on [n1]
           migrate_from n2 done; stop n1 failed kept                | ''
           """)
   void aMigrationGoesOnWhileItCanArrive(String entries, String wanted) {
@@ -82,9 +82,9 @@ class LedgerViewTest {
           """
           true  | start=0      | ''                  | ''
           true  | monitor=7    | ''                  | migrates [migrate_to] SAME
-          true  | monitor=0    | ''                  | candidate [migrate_to] on [n1, n2]
+          true  | monitor=0    | ''                  | uncertain [migrate_to] on [n1, n2]
           true  | migrate_to=0 | ''                  | migrates [migrate_to] SAME
-          true  | stop=0       | ; stop n1 done kept | candidate [migrate_to, stop] on [n2]
+          true  | stop=0       | ; stop n1 done kept | uncertain [migrate_to, stop] on [n2]
           true  | stop=0       | ; stop n2 done kept | ''
           false | migrate_to=0 | ''                  | migrates [migrate_to] SAME
           false | monitor=0    | ''                  | ''
@@ -101,7 +101,7 @@ class LedgerViewTest {
       delimiter = '|',
       textBlock =
           """
-          migrate_to n1 done                       | candidate [migrate_to] on [n1, n2]
+          migrate_to n1 done                       | uncertain [migrate_to] on [n1, n2]
           migrate_to n1 open                       | migrates [migrate_to] SAME
           migrate_to n1 done; migrate_from n2 open | migrates [migrate_to, migrate_from] SAME
           """)
@@ -115,8 +115,8 @@ class LedgerViewTest {
       delimiter = '|',
       textBlock =
           """
-          migrate_to n1 failed        | candidate [migrate_to] on [n2]
-          migrate_to n1 open digest=0 | candidate [migrate_to] on [n1, n2], runs migrate_to
+          migrate_to n1 failed        | uncertain [migrate_to] on [n2]
+          migrate_to n1 open digest=0 | uncertain [migrate_to] on [n1, n2], runs migrate_to
           """)
   void aDoubtEndsWithTheClaimOfItsNode(String entries, String wanted) {
     ledger.claim("vm", "n2", Claim.Role.STARTED).complete();
@@ -135,19 +135,19 @@ class LedgerViewTest {
   @Test
   void aSourceWhoseProbeHasFailedMayStillHaveTheResource() {
     cib.ran("n1", "vm", "monitor=1", "transition-key=1:1:7:dc", "transition-magic=0:1;1:1:7:dc");
-    assertEquals("doubt [migrate_to] on [n1, n2]", sorted("migrate_to n1 done"));
+    assertEquals("uncertain [migrate_to] on [n1, n2]", sorted("migrate_to n1 done"));
   }
 
   @Test
   void aSourceThatIsDownNeedsNoStopAndShowsNoRefresh() {
     cib.set("vm", "is-managed=false").state("n1", LedgerCib.DOWN);
-    assertEquals("doubt [migrate_to] on [n2]", sorted("migrate_to n1 done"));
+    assertEquals("uncertain [migrate_to] on [n2]", sorted("migrate_to n1 done"));
   }
 
   @Test
   void anOperationOnALostNodeIsInDoubt() {
     cib.lost("n1");
-    assertEquals("doubt [start] on [n1]", sorted("start n1 open"));
+    assertEquals("uncertain [start] on [n1]", sorted("start n1 open"));
   }
 
   @ParameterizedTest
@@ -257,7 +257,7 @@ class LedgerViewTest {
                 .map(one -> "migrates " + tasks(one.entries()) + " " + one.change()),
             underWay.possiblyActive().stream()
                 .map(one ->
-                    "doubt "
+                    "uncertain "
                         + tasks(one.entries())
                         + " on "
                         + one.openNodes(underWay)

@@ -55,7 +55,7 @@ class MigrationClaimsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "monitor=1, 'doubts n2, doubts n1'",
+    "monitor=1, 'assumes n2, assumes n1'",
     "monitor=7, 'probes n2, probes n1'",
     "stop=0, 'probes n2, probes n1'"
   })
@@ -89,7 +89,7 @@ class MigrationClaimsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, monitor=0, doubts n2", "false, monitor=0, ''", "true, start=0, ''"})
+  @CsvSource({"true, monitor=0, assumes n2", "false, monitor=0, ''", "true, start=0, ''"})
   void aResourceThatHasArrivedWithOldParametersIsRestarted(
       boolean migrates, String last, String wanted) {
     cib.change("true", "" + migrates).ran("n2", "vm", last);
@@ -106,7 +106,7 @@ class MigrationClaimsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "r, true, monitor=7, doubts n2",
+    "r, true, monitor=7, assumes n2",
     "r, false, monitor=7, ''",
     "r, true, stop=0, ''",
     "n1, true, monitor=7, ''"

@@ -31,12 +31,12 @@ final class SetupCommand implements Command {
   public Usage usage() {
     return new Usage("cluster setup", "", "Write this node's files for a cluster on Corosync")
         .description(
-            "Writes corosync.conf with nodes, links, encryption and quorum, a key, and Systole's own"
-                + " configuration. All nodes need the key of the first: copy it to them before you"
-                + " set them up, or name it with --key. A key that is there is kept unless --key and"
-                + " --force are given. Other files that are there are replaced with --force only,"
-                + " except for the example that Corosync's package brings. A new cluster begins with"
-                + " the defaults "
+            "Writes corosync.conf with nodes, links, encryption and quorum, a key, and "
+                + "Systole's own configuration. All nodes need the key of the first: copy it to"
+                + " them before you set them up, or name it with --key. A key that is there is "
+                + "kept unless --key and --force are given. Other files that are there are "
+                + "replaced with --force only, except for the example that Corosync's package "
+                + "brings. A new cluster begins with the defaults "
                 + CibTemplate.defaultsInWords()
                 + "; a stored configuration is never changed.")
         .example("--name shop --nodes a=10.0.0.1,b=10.0.0.2 --self a", "writes the files of node a")

@@ -46,7 +46,9 @@ final class ReportOptions {
                 "max-size", "MB", "Leave the oldest lines out beyond this (default: 50)."));
   }
 
-  /** @param from the default of {@code --from} */
+  /**
+   * @param from the default of {@code --from}
+   */
   static Selection read(Context context, CommandLine line, String from) throws AdminException {
     TimeSpan span =
         TimeSpan.of(
