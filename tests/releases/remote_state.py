@@ -43,7 +43,6 @@ def output(cluster: Cluster, command: str) -> str:
 
 
 def start(cluster: Cluster) -> None:
-    cluster.start(REMOTE)
     cluster.start(NODE)
     cluster.wait("the node joins", HANG_SECONDS, lambda: cluster.joined([NODE]))
 
@@ -69,6 +68,7 @@ def stored(cluster: Cluster) -> dict[str, Any]:
 
 def make(cluster: Cluster, archive: Path) -> None:
     """The primary runs on the remote node, which is fenced once. The nodes stop in standby."""
+    cluster.start(REMOTE)
     start(cluster)
     load(cluster, SECTIONS, NODE)
     cluster.wait("the remote node is online", HANG_SECONDS,
@@ -102,13 +102,17 @@ def comparisons(cluster: Cluster, archive: Path) -> Iterator[Comparison]:
     yield "loss of events", list(released_api.breaks(wanted["events"], found["events"])), []
     incidents = output(cluster, "systole incidents --from 2000-01-01 --to 2200-01-01")
     yield "incident of the remote node", REMOTE in incidents, True
-    # The standby has kept the node from connecting to the stored port, which may be in use now.
+    # The standby keeps the node from the stored port, which may be in use now. So the state of the
+    # remote node is unknown, and startup-fencing reboots it.
+    cluster.wait("the fencing at the start", HANG_SECONDS,
+                 lambda: calls(cluster, "ended power reboot 0") > 0)
+    cluster.start(REMOTE)
     output(cluster, f"crm_resource -r {REMOTE} --set-parameter port -v {cluster.spare_port}")
     output(cluster, f"systole node unstandby {NODE}")
     await_promotions(cluster, REMOTE, 1)
     yield "starts of the replica", calls(cluster, f"done db start on={NODE} rc=0"), 1
     yield "second copies", calls(cluster, "TWICE"), 0
-    yield "new fencings", calls(cluster, "power "), 0
+    yield "fencings", calls(cluster, f"power {REMOTE} off"), 1
 
 
 def main() -> int:

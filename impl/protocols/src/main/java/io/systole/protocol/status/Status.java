@@ -99,13 +99,11 @@ public record Status(
                   "",
                   LedgerSection.edits(entries, claims, self, epoch.number())));
       case StatusEvent.LedgerWanted wanted -> openLedger(draft, wanted.members());
-      case StatusEvent.PlanStarted(TransitionGraph graph, long nowSeconds, var members) ->
-          draft.set(
-              state.withCapacity(
-                  state
-                      .capacity()
-                      .withLimits(NodeActionLimits.limits(state, graph, members))
-                      .withNowSeconds(nowSeconds)));
+      case StatusEvent.PlanStarted(TransitionGraph graph, long nowSeconds, var members) -> {
+        var limits = NodeActionLimits.limits(state, graph, members);
+        draft.set(
+            state.withCapacity(state.capacity().withLimits(limits).withNowSeconds(nowSeconds)));
+      }
       case StatusEvent.EditPlanned planned ->
           edit(state, planned.ids(), planned.edit()).forEach(draft::emit);
       case StatusEvent.NodeLetGo(NodeName node, NodeIds ids) ->
