@@ -73,6 +73,7 @@ def make(cluster: Cluster, archive: Path) -> None:
     load(cluster, SECTIONS, NODE)
     cluster.wait("the remote node is online", HANG_SECONDS,
                  lambda: calls(cluster, f"done db start on={REMOTE} rc=0") > 0)
+    output(cluster, "crm_attribute -n cluster-recheck-interval -v 10min")
     output(cluster, f"crm_attribute -N {REMOTE} -n master-db -v 100 -l forever")
     output(cluster, f"crm_attribute -N {NODE} -n master-db -v 50 -l forever")
     await_promotions(cluster, REMOTE, 1)
