@@ -92,7 +92,7 @@ final class HeldGuests {
         .flatMap(claim -> Stream.ofNullable(cluster.node(claim.node().value())));
   }
 
-  /** Whether the plan requires a machine's stop, even one that is blocked until a probe. */
+  /** Whether the plan requires a machine's stop, even if the stop is blocked for now. */
   private static boolean isToStop(Plan plan, Resource machine) {
     return !machine.status().running().isEmpty()
         && plan.assignment().managed(machine)

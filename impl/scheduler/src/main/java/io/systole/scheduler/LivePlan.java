@@ -55,7 +55,7 @@ public final class LivePlan {
     return reading(reader).plan(cib);
   }
 
-  /** Plans without the ledger's entries: a simulated cluster has no executors to end them. */
+  /** Plans without the ledger, whose entries would never end in a simulated cluster. */
   public static Plan ofHistories(ClusterState cluster) {
     return of(
         RunningOperations.removed(cluster.cib()),
@@ -68,14 +68,17 @@ public final class LivePlan {
   }
 
   /**
-   * A copy of this planner for previews. If parameters have changed during an operation, a DC
-   * decides on the restart after the result. A preview has to show that restart now.
+   * A copy of this planner for previews. If a resource's parameters change while its operation
+   * runs, a DC waits for the result before it plans a restart. A preview shows the restart at once.
    */
   public LivePlan previewing() {
     return new LivePlan(reader, assigner, Projection.Parameters.AS_ORDERED);
   }
 
-  /** Plans again while guests need holding, since only a plan shows which machines would stop. */
+  /**
+   * Makes a live plan. Only a plan shows which machines would stop, so this plans again until no
+   * further guest's machine has to be kept running.
+   */
   public Plan plan(Element given) {
     Element cib = given.with(ClusterState.FOR_LIVE_PLAN, "true").without(ClusterState.HELD_GUESTS);
     Set<String> held = new TreeSet<>();
@@ -141,7 +144,7 @@ public final class LivePlan {
     return smaller.isEmpty() ? plan : planner.apply(smaller);
   }
 
-  /** Reads a CIB, and numbers its clone instances as a later plan would. */
+  /** Reads a CIB, with clone instances numbered as {@code SurplusInstances} requires. */
   private ClusterState read(Element cib) {
     ClusterState cluster = reader.apply(cib.without(ClusterState.NUMBERED_FIRST));
     return SurplusInstances.numberedFirst(cluster).map(reader).orElse(cluster);

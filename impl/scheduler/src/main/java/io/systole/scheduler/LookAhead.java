@@ -70,7 +70,7 @@ final class LookAhead {
     return !plan.ordered().optional(action) && !plan.ordered().runnable(action);
   }
 
-  /** The resources that may move. During a recovery, only families with new activations may. */
+  /** The resources that may move. In a recovery: the starting families without duties. */
   private static Set<String> subjects(Plan plan) {
     Duties duties = plan.preferences().duties();
     if (!duties.bindAny()) {
@@ -93,7 +93,7 @@ final class LookAhead {
             .toList());
   }
 
-  /** Whether a plan starts or promotes something, and its own steps may change its scores. */
+  /** Whether a plan has a start or promotion, and running the plan may change scores. */
   private static boolean hasSoftScores(Plan plan) {
     ClusterState cluster = plan.cluster();
     return steps(plan).anyMatch(Action::activates)
@@ -121,9 +121,9 @@ final class LookAhead {
   }
 
   /**
-   * Whether the plan starts a colocation's primary whose dependent gets no node. The assignment
-   * ignores the dependent's scores if they would leave the primary without a node. Once the primary
-   * runs, its stickiness lets the next plan apply those scores.
+   * Whether the plan starts a colocation's primary while the dependent gets no node. The assignment
+   * ignores a dependent's scores if they would ban the primary from all nodes. A running primary
+   * has stickiness, so the next plan may apply the dependent's scores after all.
    */
   private static boolean strandsDependent(Plan plan) {
     Set<Resource> started =
@@ -138,18 +138,15 @@ final class LookAhead {
         .anyMatch(one -> started.contains(one.primary().top()));
   }
 
-  /**
-   * Whether a start is blocked. The assignment still counts the resource on the node of that start,
-   * and the next plan may count it on another node.
-   */
+  /** Whether a start is blocked. The next plan may assign that resource to another node. */
   private static boolean hasBlockedStart(Plan plan) {
     return plan.ordered().all().stream()
         .anyMatch(one -> one.is(Task.START) && one.node() != null && isBlocked(plan, one));
   }
 
   /**
-   * Whether a resource starts on a node where its own score is negative. Only the scores of its
-   * dependents can outweigh that, and their weight depends on which nodes are left.
+   * Whether a resource starts on a node for which it has a negative score. Only its dependents'
+   * scores can have caused that choice, and their weight depends on which nodes are still allowed.
    */
   private static boolean startsOnAvoidedNode(Plan plan, Action step) {
     Scores own = plan.preferences().scores(requireNonNull(step.resource()));
@@ -157,12 +154,11 @@ final class LookAhead {
     return step.is(Task.START) && own.has(node) && own.get(node) < 0;
   }
 
-  /** Whether the plan probes a clone. Its promotion scores count only on probed nodes. */
+  /** Whether the plan probes a clone. Promotion scores count only on probed nodes. */
   private static boolean hasProbes(Plan plan, Resource clone) {
     return clone.primitives().anyMatch(one -> plan.ordered().isPlanned(one, Task.MONITOR));
   }
 
-  /** The CIB after the plan. The stored duties have ended by then. */
   private static Element after(Plan plan) {
     return StatusHistories.changed(
         withNewRoles(plan), "status", status -> DutySection.with(status, List.of()));
@@ -179,7 +175,7 @@ final class LookAhead {
             .toList());
   }
 
-  /** The placement for this state; empty if none of the subjects would move or be demoted. */
+  /** Assigns the resources of {@code cluster}; empty if no subject moves or is demoted. */
   private static Optional<PlacementGoal> moves(
       ClusterState cluster, Set<String> subjects, SetMultimap<String, String> blocked) {
     Assignment assignment = Assignment.of(cluster, Preferences.of(cluster));

@@ -42,7 +42,6 @@ public record Plan(
     return of(ClusterState.read(cib, nowEpochSeconds, origin));
   }
 
-  /** Plans from a state that has been read already. */
   public static Plan of(ClusterState cluster) {
     return of(cluster, new Phases(Preferences::of, Assignment::of, OrderedActions::of));
   }
@@ -57,7 +56,7 @@ public record Plan(
     return of(cluster, new Phases(Preferences::of, Assignment::explained, OrderedActions::of));
   }
 
-  /** A resource whose migration would never begin is stopped and started instead. */
+  /** Plans. If a migration is in a cycle of waits, plans a stop and a start instead. */
   static Plan of(ClusterState cluster, Phases phases) {
     Plan plan = once(cluster, phases);
     Set<String> restarting = new TreeSet<>();

@@ -26,7 +26,7 @@ public final class Planner {
     return Plan.of(ClusterState.read(cib, nowEpochSeconds, earlier));
   }
 
-  /** Takes the {@code <failure-ages>} of an earlier planner, for the failures that are new here. */
+  /** Takes over an earlier planner's {@code <failure-ages>} for failures not seen yet. */
   public void adopt(Element earlierAges, Duration elapsed) {
     ages = ages.adopting(earlierAges, elapsed);
   }

@@ -24,12 +24,13 @@ final class SurplusInstances {
   private SurplusInstances() {}
 
   /**
-   * Gives the first instance numbers of a clone to surplus groups with an unmanaged member.
-   * Histories normally get their numbers in the order of the status. Such a group would then lose
-   * its other members as surplus, and regain them once it has a regular number. Other clones keep
-   * their numbers, since renumbering would change which of their instances are surplus.
+   * Finds the cloned groups that are beyond {@code clone-max} and have an unmanaged member, so that
+   * they get the first instance numbers. With the usual numbers, which follow the order of the
+   * status, one plan would stop such a group's managed members as surplus, and a later plan would
+   * start them again. Other clones keep their numbers: new numbers would change which instances are
+   * surplus.
    *
-   * @return the CIB that names the clones and nodes of such groups; empty if there is none
+   * @return the CIB that names the clones and nodes of these groups; empty if there is none
    */
   static Optional<Element> numberedFirst(ClusterState cluster) {
     Set<String> places =
@@ -56,9 +57,9 @@ final class SurplusInstances {
   }
 
   /**
-   * The plan's placement, minus the instances beyond {@code clone-max} that it would restart.
+   * The plan's placement without the instances that would restart beyond {@code clone-max}.
    *
-   * @param subjects further resources that keep their planned nodes
+   * @param subjects the names of further resources that keep their planned nodes
    * @return empty if the plan restarts no surplus instance
    */
   static Optional<PlacementGoal> withoutRestarts(Plan plan, Set<String> subjects) {

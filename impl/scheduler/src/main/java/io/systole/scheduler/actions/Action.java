@@ -43,7 +43,6 @@ public final class Action {
     private final long interval;
     private final boolean usual;
 
-    /** The default key is built on demand, since most actions never enter a graph. */
     private @Nullable String key;
 
     /** Creates a name with the given key, or with the default key if {@code key} is null. */
@@ -97,7 +96,7 @@ public final class Action {
       return key;
     }
 
-    /** Returns this name if both have the default key, so that the key is built only once. */
+    /** Returns {@code other}, or this name if both use the default key, to share that key. */
     Name sharedWith(Name other) {
       return usual && other.usual ? this : other;
     }
@@ -113,7 +112,6 @@ public final class Action {
     this.node = node;
   }
 
-  /** Creates an action whose meta-attributes and priority are known already. */
   public Action(int index, Name name, @Nullable Node node, Map<String, String> meta, int priority) {
     this(index, name, node);
     this.meta = ImmutableMap.copyOf(meta);
@@ -222,7 +220,7 @@ public final class Action {
     return abortsMigration;
   }
 
-  /** The number of preceding actions that must be runnable for this pseudo-action, or 0. */
+  /** How many preceding actions must be runnable for this pseudo-action to run; 0 if unset. */
   public int neededBefore() {
     return neededBefore;
   }
@@ -259,7 +257,7 @@ public final class Action {
             : ImmutableMap.<String, String>builder().putAll(meta).putAll(more).buildKeepingLast();
   }
 
-  /** Cheaper than the identity hash. */
+  /** The index is cheaper to get than the identity hash code. */
   @Override
   @SuppressWarnings("EqualsHashCode") // equality is identity
   public int hashCode() {

@@ -67,7 +67,6 @@ public final class ActionTable {
     return actions;
   }
 
-  /** A resource has few tasks, so a linear search is fastest. */
   private @Nullable TaskActions find(Resource resource, String lookupKey, long interval) {
     for (TaskActions actions = byResource[resource.index()];
         actions != null;
@@ -79,7 +78,6 @@ public final class ActionTable {
     return null;
   }
 
-  /** The actions of that name, on whatever nodes. */
   @Nullable TaskActions find(Action.Name name, Resource resource) {
     return find(resource, TaskActions.lookupKey(name, resource), name.interval());
   }
@@ -88,7 +86,6 @@ public final class ActionTable {
     return Collections.unmodifiableList(all);
   }
 
-  /** The actions of a resource for a task, on whatever nodes. */
   public List<Action> of(Resource resource, Task task, long interval) {
     return of(resource, task.word(), interval);
   }
@@ -109,7 +106,6 @@ public final class ActionTable {
     return found;
   }
 
-  /** The first action of a resource for a task, on a node if one is given. */
   public @Nullable Action first(Resource resource, Task task, long interval, @Nullable Node node) {
     return first(resource, task.word(), interval, node);
   }

@@ -43,7 +43,7 @@ public final class Actions {
   }
 
   /**
-   * Rebuilds the actions with monitors for the roles in which primitives are stuck.
+   * Rebuilds the actions, with monitors for the roles that blocked primitives keep.
    *
    * @param unstoppable the primitives whose stop is blocked, with the roles that they will have
    */

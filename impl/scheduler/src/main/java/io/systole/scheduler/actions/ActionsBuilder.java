@@ -44,10 +44,8 @@ final class ActionsBuilder {
   /** The future conditions of the nodes, as far as they are known by now. */
   NodeConditions conditions;
 
-  /** The instances of each probed clone, sorted by number. */
   final Map<Resource, List<Resource>> byNumber = new LinkedHashMap<>();
 
-  /** The nodes on which each clone is not probed, because it can never run there. */
   final SetMultimap<Resource, Node> neverOn = LinkedHashMultimap.create();
 
   ActionsBuilder(ClusterState cluster, Preferences preferences, Assignment assignment) {
@@ -163,7 +161,6 @@ final class ActionsBuilder {
     }
   }
 
-  /** Decides from the action's node and from the quorum whether the action is runnable. */
   private void judge(Action action, Resource resource) {
     if (action.pseudo) {
       return;
@@ -195,8 +192,8 @@ final class ActionsBuilder {
       return true;
     }
     Options.NoQuorumPolicy policy = cluster.noQuorumPolicy();
-    // A resource that is owed a start counts as active: it ran in this partition until its restart
-    // began.
+    // A resource that is owed a start counts as active, because it was running in this partition
+    // before the recovery stopped it.
     boolean owed = preferences.duties().isOwedMore(resource);
     return switch (policy) {
       case STOP -> false;

@@ -31,7 +31,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The orderings that follow from what resources are and how they are nested. */
+/** The orderings that follow from the kinds of resources and from how they are nested. */
 final class BuiltInOrderings {
 
   private static final int ORDER = Ordering.bits(ORDERED);
@@ -99,8 +99,8 @@ final class BuiltInOrderings {
       case GROUP -> addGroup(resource);
       case CLONE -> addClone(resource);
       case BUNDLE -> {
-        // Order the parts first. Otherwise the bundle's orderings could create a placeholder start,
-        // which would not be ordered after any stop.
+        // Add the parts' orderings first. The bundle's orderings could otherwise create a
+        // placeholder for a missing start, and that placeholder would not wait for any stop.
         resource.children().forEach(this::add);
         bundles.add(resource);
       }
@@ -122,7 +122,7 @@ final class BuiltInOrderings {
     if (roles || actions.role(resource).compareTo(Role.UNPROMOTED) > 0) {
       actions.order(
           resource, Task.DEMOTE, resource, Task.STOP, Ordering.bits(PROMOTED_THEN_IMPLIES_FIRST));
-      // A restart that another action implies must lead to the promotion as well. In Pacemaker's
+      // If another action restarts the resource, the promotion must be repeated too. In Pacemaker's
       // graph, a member of a group may stay unpromoted after such a restart.
       boolean returns =
           actions.cluster.isForLivePlan() && actions.nextRole(resource) == Role.PROMOTED;
@@ -258,8 +258,8 @@ final class BuiltInOrderings {
 
   /**
    * Makes a member of a cloned group stop or demote only after the probes of earlier members. After
-   * a clean-up these look stopped until their probes, and in Pacemaker's graph the later members
-   * restart meanwhile. Remote nodes are skipped: a probe there may itself wait for these stops.
+   * a clean-up the earlier members look stopped, so Pacemaker restarts the later members. Remote
+   * nodes are skipped: a probe there may itself wait for the member's stop.
    */
   private void awaitProbes(Resource group, Resource member) {
     Node node = member.status().onlyRunning();
@@ -299,7 +299,7 @@ final class BuiltInOrderings {
     }
     if (promotable) {
       actions.order(previous, Task.PROMOTE, member, Task.PROMOTE, RAISES);
-      // In Pacemaker's graph the member is promoted again without a demotion.
+      // Demote this member with the previous member. Pacemaker only promotes it again.
       int implied =
           actions.cluster.isForLivePlan() ? Ordering.bits(PROMOTED_THEN_IMPLIES_FIRST) : 0;
       actions.order(member, Task.DEMOTE, previous, Task.DEMOTE, ORDER | implied);
@@ -326,8 +326,8 @@ final class BuiltInOrderings {
       actions.order(instance, Task.START, clone, Task.STARTED, SHOWS_THEN);
       actions.order(clone, Task.STOP, instance, Task.STOP, SHOWS_FIRST);
       actions.order(instance, Task.STOP, clone, Task.STOPPED, SHOWS_THEN);
-      // Order each member before the clone's completion directly. If one member is blocked, the
-      // group's pseudo-actions are not in the graph, and pass no ordering on.
+      // Make the clone's started and stopped actions wait for each member directly. If a member is
+      // blocked, the group's pseudo-actions are not in the graph, and cannot link the two.
       for (Resource member :
           actions.cluster.isForLivePlan() ? instance.children() : List.<Resource>of()) {
         actions.order(member, Task.START, clone, Task.STARTED, ORDER);
@@ -343,7 +343,7 @@ final class BuiltInOrderings {
     }
   }
 
-  /** Sorts instances as their duties are sorted, since a recovery renumbers anonymous ones. */
+  /** Sorts instances in the order of their stored duties, as instance numbers may change. */
   private List<Resource> asOwed(List<Resource> instances, Duty.Kind task) {
     Duties duties = actions.preferences.duties();
     if (instances.isEmpty() || !instances.getFirst().top().ordered()) {

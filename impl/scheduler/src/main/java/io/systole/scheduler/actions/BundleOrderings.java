@@ -30,7 +30,7 @@ final class BundleOrderings {
   void add(Resource bundle) {
     Resource content = bundle.content();
     if (content != null) {
-      // The bundle's start enters the graph only for a new or failed instance, not for a restart.
+      // Put the bundle's start in the graph only if an instance is new or has failed.
       actions.order(
           bundle,
           Task.START,
@@ -58,7 +58,6 @@ final class BundleOrderings {
         .anyMatch(i -> actions.assignment.node(i) != null && isNewOrRecovered(i));
   }
 
-  /** Whether an instance is sure to start: it is inactive, or has failed and is not promoted. */
   private static boolean isNewOrRecovered(Resource instance) {
     ResourceStatus status = instance.status();
     return status.running().isEmpty() || (status.failed() && status.role() != Role.PROMOTED);

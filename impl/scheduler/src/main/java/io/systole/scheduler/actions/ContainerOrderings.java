@@ -23,7 +23,7 @@ final class ContainerOrderings {
       return;
     }
     if (resource.isConnection()) {
-      // If the probe finds the container running, the connection need not be restarted.
+      // Probe the container first: if it runs, the connection need not be restarted.
       actions.order(container, Task.MONITOR, resource, Task.STOP, Ordering.bits(ORDERED));
     } else if (isNode(container)) {
       return;

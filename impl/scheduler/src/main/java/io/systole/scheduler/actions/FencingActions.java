@@ -97,8 +97,8 @@ final class FencingActions {
     fencing.optional = false;
     Node.FenceReason reason = actions.conditions.fenceReason(node);
     if (!node.fenceReasons().isEmpty() || !node.running().isEmpty()) {
-      // Set the position in the graph: as if this fencing had been created before all probes.
-      // Fencings of cluster nodes count as created before those of remote nodes.
+      // Sort the fencing in the graph as if it had been created before all probes, and the fencings
+      // of cluster nodes before the fencings of remote nodes.
       int all = actions.cluster.nodes().size();
       fencing.place = node.index() - (node.isMember() ? 2 * all : all);
     }
@@ -109,9 +109,9 @@ final class FencingActions {
   }
 
   /**
-   * Whether to switch a node off instead of rebooting it: it was fenced too often and still fails.
-   * A failed probe there counts as a second copy of the resource. So each return of the node would
-   * stop the resources on the healthy nodes.
+   * Whether to switch a node off instead of rebooting it, because it was fenced too often and still
+   * fails. A failed probe counts as a second copy of the resource, so each reboot of the node would
+   * stop resources on the healthy nodes.
    */
   private boolean staysOff(Node node) {
     return node.held()

@@ -96,7 +96,6 @@ final class FencingOrderings {
             .noneMatch(there -> there.isWithin(resource.outermost()));
   }
 
-  /** Whether the resource's state on the node is known. Any anonymous instance counts. */
   private static boolean known(Resource resource, Node node) {
     if (resource.status().knownOn(node)) {
       return true;
@@ -111,8 +110,8 @@ final class FencingOrderings {
 
   private void orderStops(Resource resource, Node node, Action fencing) {
     boolean implied = resource.needsFencing() || node.isGuest();
-    // On a replica's node, this stop needs no ordering after the fencing: the bundle's stop follows
-    // the container's stop, and includes this stop.
+    // On the node of a bundle's replica, the resource's stop need not wait for the fencing. It is
+    // part of the bundle's stop, which follows the container's stop.
     boolean direct = implied && !node.isReplica();
     Resource top = resource.top();
     Action topStop = actions.table.first(top, Task.STOP, 0, null);

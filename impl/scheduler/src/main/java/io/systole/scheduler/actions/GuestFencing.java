@@ -35,7 +35,7 @@ final class GuestFencing {
     fencing.runnable = true;
     Action stop = container == null ? null : actions.table.first(container, Task.STOP, 0, null);
     if (stop != null) {
-      // The guest counts as fenced once its container has stopped, even if that starts again.
+      // The container's stop fences the guest, even if the container starts again.
       follow(fencedWith(stop), fencing);
       if (container != null && actions.cluster.isForLivePlan()) {
         // The guest may be in any copy of a machine that is active on several nodes.
@@ -51,7 +51,7 @@ final class GuestFencing {
       }
     }
     if (container != null && stop == null && actions.cluster.isForLivePlan()) {
-      // After a refresh, the machine only seems to be stopped.
+      // Wait for the container's probes: after a refresh it may only seem to be stopped.
       for (Action probe : actions.table.of(container, Task.MONITOR, 0)) {
         actions.order(Ordering.End.only(probe), Ordering.End.only(fencing), ORDERED);
       }
@@ -59,10 +59,6 @@ final class GuestFencing {
     orderings.add(guest, fencing);
   }
 
-  /**
-   * Returns the action that ends a container: its stop, or the fencing of its host if that implies
-   * the stop.
-   */
   private Action fencedWith(Action stop) {
     Node host = stop.node;
     @Nullable Action fencing = stop.pseudo && host != null ? fencing(host) : null;

@@ -17,8 +17,8 @@ final class GuestProbes {
   }
 
   /**
-   * Whether the resource has to be probed on the node. If the container stops first, the resource's
-   * start waits for that stop instead.
+   * Whether the resource has to be probed on the node. A guest whose container will stop is not
+   * probed: the resource's start waits for the container's stop instead.
    */
   boolean needed(Resource resource, Node node) {
     Resource connection = node.isGuest() ? node.connection() : null;
@@ -31,8 +31,8 @@ final class GuestProbes {
       return false;
     }
     if (stops(container, node)) {
-      // No start waits for a deleted guest: its bans are gone, so any resource could seem to be in
-      // it. Its claims show which resources it really holds.
+      // Starts do not wait for a deleted guest. Its bans are deleted too, so any resource could
+      // seem to be in the guest. The claims show which resources really are.
       if (!(container.orphan() && actions.cluster.isForLivePlan())) {
         actions.order(container, Task.STOP, resource.top(), Task.START, Ordering.bits(ORDERED));
       }
@@ -42,7 +42,7 @@ final class GuestProbes {
     return true;
   }
 
-  /** A container that has not been probed may turn out to run, with the resource in it. */
+  /** Delays the resource's start until a probe shows whether the container is running. */
   private void awaitProbe(Resource container, Resource resource) {
     Node host = actions.assignment.node(container);
     if (host != null && !container.status().knownOn(host)) {

@@ -80,7 +80,7 @@ final class HistoryChecks {
         && actions.conditions.clean(node);
   }
 
-  /** The demotion of an instance that has to restart gets the parameters of its start. */
+  /** Gives a demotion the start's old parameters if new parameters require a restart. */
   void markOutdatedDemotions() {
     actions.outdated.forEach((resource, node) ->
         actions.table.of(resource, Task.DEMOTE, 0).stream()
@@ -89,9 +89,9 @@ final class HistoryChecks {
   }
 
   /**
-   * Orders each reload after the resource's demotion and before its promotion, because a history
-   * keeps only the last call. An earlier promotion would hide that the reload is due. An earlier
-   * reload, which is recorded as a start or promotion, would hide that the demotion is owed.
+   * Orders each reload after the resource's demotion and before its promotion. A history keeps only
+   * the last call: a promotion before the reload would hide that the reload is due. A reload is
+   * recorded as a start or promotion, so a reload before the demotion would hide the owed demotion.
    */
   void orderReloads() {
     for (Action reload : reloads) {
@@ -112,8 +112,8 @@ final class HistoryChecks {
   }
 
   /**
-   * Cleans up the instance whose name a history has, if that instance's agent has changed. This
-   * applies even if the history was assigned to another anonymous instance.
+   * Cleans up the instance that a history is named after, if the instance's agent has changed. The
+   * history itself may have been assigned to another anonymous instance.
    */
   private void checkNamesakes(Resource owner, Node node, ResourceStatus.History history) {
     if (!owner.anonymousInstance()) {
@@ -135,8 +135,8 @@ final class HistoryChecks {
       ResourceStatus status = resource.status();
       status.histories().forEach((node, history) -> noteRecurring(resource, node, history));
       for (Node node : status.mustStopOn()) {
-        // A failure inside a container requires the container's stop until the failed resource has
-        // started again. So the stop is optional once the recovery has started the container.
+        // A failed resource requires its container's stop until the resource has started again. To
+        // avoid a second restart, the stop is optional once the recovery has started the container.
         actions.action(
             resource, Task.STOP, node, actions.preferences.duties().hasStarted(resource));
       }
@@ -157,13 +157,12 @@ final class HistoryChecks {
       Action action =
           actions.action(
               Action.Name.of(resource, entry.operation(), entry.intervalMillis()), node, true);
-      // A new connection must not restart the monitor of a stopping resource: it would fail.
+      // If the resource stops, a new connection must not repeat the monitor, which would fail.
       action.runnable &= !resource.orphan() && actions.assignment.node(resource) != null;
       action.reschedule |= resource.status().isExpiredMonitor(node, entry.id());
     }
   }
 
-  /** Whether the call of an entry is cancelled, or replaced by a later one. */
   private boolean isPast(ResourceStatus.History history, HistoryEntry entry) {
     return history.recorded().isCancelled(entry)
         || (actions.cluster.isForLivePlan() && history.recorded().isSuperseded(entry));
@@ -179,7 +178,6 @@ final class HistoryChecks {
     }
   }
 
-  /** Clears the fail counts of a resource that is no longer configured. */
   private void clearFailCounts(Resource removed) {
     for (Node node : actions.cluster.nodes()) {
       if (actions.cluster.failCounts().effective(removed, node) > 0) {
@@ -260,7 +258,7 @@ final class HistoryChecks {
     return operation != null && metas.isPaused(resource, operation);
   }
 
-  /** Whether a recurring call was ordered with another {@code max-fail-ignore}. */
+  /** Whether {@code max-fail-ignore} has changed since a recurring call was ordered. */
   private boolean toleratesOther(Resource resource, HistoryEntry entry) {
     String recorded = entry.xml().attribute(OperationRecord.TOLERATED, "");
     return !recorded.isEmpty()
@@ -269,7 +267,10 @@ final class HistoryChecks {
             != metas.policy(resource, entry.operation(), entry.intervalMillis()).tolerated();
   }
 
-  /** Whether an unchanged monitor has failed. Clearing its fail count would only let it recur. */
+  /**
+   * Whether a monitor with an unchanged definition has failed. Its fail count is then not cleared,
+   * because the monitor would only fail again.
+   */
   private boolean failsAsDefined(Resource resource, Node node, ResourceStatus.History history) {
     return actions.cluster.isForLivePlan()
         && history.entries().stream()
@@ -335,8 +336,8 @@ final class HistoryChecks {
         if (!recurring) {
           actions.outdated.put(resource, node);
         } else if (actions.cluster.isForLivePlan() && node != actions.assignment.node(resource)) {
-          // The monitor is not on the assigned node. Repeating it there would leave this node's
-          // entry outdated, so every plan would repeat it.
+          // The resource is assigned to another node. A new monitor there would leave this node's
+          // entry outdated, so every plan would order the monitor again.
           return true;
         }
         actions.action(name(resource, entry), null, false).reason =
@@ -347,10 +348,7 @@ final class HistoryChecks {
     return true;
   }
 
-  /**
-   * Returns the action to repeat. In a history, a probe, a promotion or a migration stands for the
-   * start.
-   */
+  /** The action to repeat for an outdated entry: the same recurring operation, or a start. */
   private static Action.Name name(Resource resource, HistoryEntry entry) {
     return Action.Name.of(
         resource,
@@ -360,7 +358,7 @@ final class HistoryChecks {
 
   private void reload(Resource resource, Node node) {
     ResourceStatus status = resource.status();
-    // A restart makes the reload needless. A recovery by a mere demotion does not.
+    // A restart makes the reload needless, but a recovery by only a demotion does not.
     boolean restarts = actions.cluster.isForLivePlan() ? status.stopFirst() : status.failed();
     if (!actions.assignment.managed(resource) || restarts) {
       return;

@@ -25,10 +25,10 @@ final class MigrationActions {
   boolean possible(Resource resource, Node current) {
     ResourceStatus status = resource.status();
     Node next = actions.assignment.node(resource);
-    // Stop notifications precede start notifications, but a migration stops last, which would
-    // deadlock. So a resource with notifications moves by a stop and a start. So does an instance
-    // of an ordered clone: it waits for the start of the previous instance, which waits for all
-    // stops.
+    // A migration ends with the stop on the source, but stop notifications precede start
+    // notifications. So a resource with notifications would deadlock, and cannot migrate. Nor can
+    // an instance of an ordered clone: it waits for the previous instance's start, which waits for
+    // all stops.
     return resource.allowsMigration()
         && !resource.top().notifies()
         && !(resource.top().isClone() && resource.top().ordered())
@@ -37,7 +37,7 @@ final class MigrationActions {
         && actions.conditions.available(next)
         && actions.assignment.managed(resource)
         && !status.failed()
-        // After a migration, the target's history would show changed parameters as applied.
+        // A migration would record changed parameters as applied, without applying them.
         && !(actions.cluster.isForLivePlan() && actions.outdated.containsKey(resource))
         && !(actions.cluster.isForLivePlan() && wouldBeConfused(resource, next))
         && !actions.startPending[resource.index()]
@@ -46,9 +46,9 @@ final class MigrationActions {
   }
 
   /**
-   * Whether a migration would mix up anonymous instances, which differ only by their nodes. The
-   * stop of another instance on the target would also end the migrated instance. And a half
-   * migrated group would count as two instances.
+   * Whether a migration would mix up anonymous instances, which differ only by their nodes. If the
+   * target has another instance, stopping that instance would also end the migrated instance. A
+   * half migrated group would count as two instances.
    */
   private static boolean wouldBeConfused(Resource resource, Node target) {
     return resource.anonymousInstance()

@@ -32,7 +32,7 @@ final class MigrationOrderings {
       if (unrelated && first != null && then != null && migrates(then)) {
         add(ordering, first, then);
       }
-      // In Pacemaker's graph, a group's member migrates before the group's dependency starts.
+      // Make the members' migrations wait for the group's dependency. Pacemaker does not.
       if (unrelated
           && first != null
           && then != null

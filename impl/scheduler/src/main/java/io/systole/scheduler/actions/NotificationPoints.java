@@ -21,7 +21,6 @@ final class NotificationPoints {
     this.actions = actions;
   }
 
-  /** The four pseudo-actions of one task: pre, confirmed-pre, post and confirmed-post. */
   private record Points(
       @Nullable Action before,
       @Nullable Action beforeKnown,
@@ -53,7 +52,7 @@ final class NotificationPoints {
     }
     after(resource, Task.STOP, fencing);
     if (!resource.top().notifies() && stop.node != null) {
-      // No notifying clone sets these variables, as for a container of a bundle with notify.
+      // Only a clone with notify sets these variables itself. A bundle's container does not.
       stop.addMeta("notify_stop_resource", resource.id());
       stop.addMeta("notify_stop_uname", stop.node.name());
     }

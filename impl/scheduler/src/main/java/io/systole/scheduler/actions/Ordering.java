@@ -16,7 +16,6 @@ public record Ordering(End first, End then, int flags) {
   public record End(
       @Nullable Resource resource, String operation, long interval, @Nullable Action action) {
 
-    /** All of a resource's actions for a task that does not recur. */
     public static End of(Resource resource, Task task) {
       return of(resource, task.word(), 0);
     }
@@ -39,7 +38,6 @@ public record Ordering(End first, End then, int flags) {
     }
   }
 
-  /** The same ordering with one relation less. */
   public Ordering without(Relation relation) {
     return new Ordering(first, then, flags & ~relation.bit());
   }

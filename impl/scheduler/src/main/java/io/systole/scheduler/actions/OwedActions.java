@@ -24,7 +24,7 @@ record OwedActions(ActionsBuilder actions) {
           "post_notify_stopped",
           "confirmed-post_notify_stopped");
 
-  /** Adds the owed actions that the histories no longer call for after a recovery's first steps. */
+  /** Adds the actions that a begun recovery owes, but that no history calls for any more. */
   void addUnshown() {
     for (Duties.Step step : actions.preferences.duties().unshown()) {
       Resource resource = step.resource();
@@ -36,7 +36,7 @@ record OwedActions(ActionsBuilder actions) {
     }
   }
 
-  /** Adds a pseudo-stop for each fenced resource, to keep the orderings that pass through it. */
+  /** Adds a pseudo-stop for each fenced resource, so that orderings via its stop still hold. */
   void addFenced() {
     for (Duties.Step step : actions.preferences.duties().fenced()) {
       if (actions.table.first(step.resource(), Task.STOP, 0, step.node()) != null) {
@@ -65,8 +65,9 @@ record OwedActions(ActionsBuilder actions) {
   }
 
   /**
-   * Keeps orderings from restarting an unmanaged resource, and its dependents with it. If its start
-   * or promotion has failed, that action is made unrunnable, so no dependent relies on the role.
+   * Keeps orderings from restarting an unmanaged resource and its dependents. If the resource's
+   * start or promotion has failed, makes that action unrunnable, so that the dependents are
+   * blocked.
    */
   void cancelUnmanaged() {
     for (Action action : actions.table.all()) {
@@ -85,8 +86,9 @@ record OwedActions(ActionsBuilder actions) {
   }
 
   /**
-   * Whether a resource counts as active only by a failed probe, as after the clean-up of a failed
-   * start, and no dependent runs. Such a probe is no reason to start dependents, or to stop them.
+   * Whether a resource counts as active only because its probe failed, and no dependent runs. An
+   * example is the probe after the clean-up of a failed start. Dependents neither start nor stop
+   * for it.
    */
   private boolean isUnproven(Resource base) {
     return base.status().hasFailedProbe()

@@ -119,7 +119,6 @@ final class Probes {
     }
   }
 
-  /** Whether the state of any part of any instance of an anonymous clone is known on the node. */
   private static boolean isSeen(Resource clone, Node node) {
     return clone.status().knownOn(node);
   }
@@ -175,7 +174,6 @@ final class Probes {
     return known;
   }
 
-  /** Whether the resource's state on the node is known. Any anonymous instance counts. */
   private static boolean known(Resource resource, Node node) {
     if (resource.status().knownOn(node) || !resource.anonymousInstance()) {
       return resource.status().knownOn(node);
@@ -199,8 +197,8 @@ final class Probes {
   }
 
   /**
-   * Whether a node was fenced so often that it should be off, but its watchdog can only reset it.
-   * Probes that fail there would keep the resources from running on the healthy nodes.
+   * Whether a node was fenced so often that it should be off, although a watchdog can only reset a
+   * node. Failed probes on this node would keep resources from running on the healthy nodes.
    */
   private boolean shouldBeOff(Node node) {
     if (!node.held()) {

@@ -31,8 +31,8 @@ final class RecurringActions {
     if (resource.status().isAbandoned() || resource.status().maintenance()) {
       return;
     }
-    // Add no monitors. The history of a possibly active resource omits its running monitors, and an
-    // unmanaged resource is never stopped, so each plan would order them again.
+    // Add no monitors, or each plan would order them again: the history of a possibly active
+    // resource omits its running monitors, and no stop ends that state while it is unmanaged.
     if (resource.status().possiblyActive() && !resource.status().managed()) {
       return;
     }
@@ -66,7 +66,7 @@ final class RecurringActions {
     }
   }
 
-  /** Two operations of one name and interval would have one key, so neither is run. */
+  /** Whether another operation has the same name and interval. Then neither operation runs. */
   @SuppressWarnings("ReferenceEquality") // an equal one is a second one, too
   private static boolean ambiguous(Resource resource, Operation operation) {
     for (Operation other : resource.operations()) {
@@ -120,7 +120,7 @@ final class RecurringActions {
     if (actions.assignment.managed(resource)) {
       order(resource, Task.START, monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
       order(resource, Task.RELOAD_AGENT, monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
-      // A change of the role ends the monitors, also if the role is the same afterwards.
+      // A promotion or demotion ends the monitors, even if the old role is restored later.
       Relation after = actions.cluster.isForLivePlan() ? FIRST_IMPLIES_THEN : ORDERED;
       if (next == Role.PROMOTED) {
         order(resource, Task.PROMOTE, monitor, after, UNRUNNABLE_FIRST_BLOCKS);

@@ -54,14 +54,11 @@ final class RemoteOrderings {
     }
   }
 
-  /**
-   * A resource that moves to the node keeps running at its old location until the node is
-   * reachable.
-   */
+  /** Delays the stop of a resource that moves to a remote node until that node is connected. */
   private void keepUntilReached(Action start, Node node, Resource connection) {
     Resource resource = start.resource;
-    // With utilization, add no wait if the node is connected already. The restart of its connection
-    // may itself wait for this resource's stop to free a node's capacity.
+    // With utilization, the stop does not wait if the node is connected already. A restart of the
+    // connection may need the capacity that this stop frees.
     boolean reached =
         actions.cluster.isForLivePlan()
             && !actions.cluster.options().placementStrategy().equals("default")
@@ -95,21 +92,22 @@ final class RemoteOrderings {
     switch (action.task) {
       case START, PROMOTE -> afterGuest(action, connection, container);
       case STOP, DEMOTE, MIGRATE_TO -> {
-        // A container that failed takes with it what ran there.
+        // The resources in a failed container end with the container, and need no connection.
         if (!container.status().failed()) {
           before(action, connection);
         }
       }
       case CANCEL -> {
-        // The end of the connection also ends this operation, so it needs no ordering.
+        // A cancellation needs no ordering: a monitor ends with its node's connection anyway.
       }
       default -> afterConnection(action, connection);
     }
   }
 
   /**
-   * Orders an action after the starts of a guest's connection and container. If both block it, the
-   * later ordering gives the reported reason. That is the connection only if it has no node.
+   * Orders an action after the starts of a guest's connection and container. If both starts block
+   * the action, the ordering added last is reported: the connection's if it has no node, else the
+   * container's.
    */
   private void afterGuest(Action action, Resource connection, Resource container) {
     boolean placed = actions.assignment.node(connection) != null;
@@ -146,7 +144,7 @@ final class RemoteOrderings {
     switch (action.task) {
       case START, PROMOTE, MIGRATE_FROM -> {
         if (reach == RemoteReachability.BROKEN) {
-          // If the connection starts again, the resources on its node may need recovery first.
+          // If the lost connection starts again, so must this action, to recover the resource.
           after(connection, action, FIRST_IMPLIES_THEN);
         } else {
           after(connection, action);

@@ -136,7 +136,6 @@ final class ResourceActions {
 
   // Primitives
 
-  /** The inputs that decide the actions of one primitive. */
   private record Way(
       @Nullable Node current,
       @Nullable Node next,
@@ -300,7 +299,7 @@ final class ResourceActions {
     };
   }
 
-  /** Adds the actions for one step between two roles; false if there is no such step. */
+  /** Adds the actions from one role to the next; false if no action leads to that role. */
   private boolean step(Resource resource, Role from, Role to, Way way, boolean optional) {
     switch (to) {
       case STOPPED -> {

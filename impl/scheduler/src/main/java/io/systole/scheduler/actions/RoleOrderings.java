@@ -24,7 +24,7 @@ final class RoleOrderings {
   }
 
   /**
-   * Makes a blocked demotion block the promotions of its clone. Pacemaker's graph only orders the
+   * Makes a blocked demotion block all promotions of the same clone. Pacemaker only orders the
    * promotions after the demotion, and does not count a half promoted group as promoted.
    */
   static void addForDemotions(ActionsBuilder actions) {

@@ -22,7 +22,6 @@ final class TaskActions {
   /** The first action per node index; null while there are only a few actions. */
   private @Nullable Action @Nullable [] byNode;
 
-  /** A cached immutable copy of {@code all}, dropped when an action is added. */
   private @Nullable ImmutableList<Action> copy;
 
   /** The next task of the same resource. */
@@ -35,8 +34,9 @@ final class TaskActions {
   }
 
   /**
-   * Returns the lookup key of an action's task. Notifications of one clone differ only in their
-   * keys, and so do the cancellations of two operations with one interval.
+   * Returns the key under which an action is looked up: usually its operation's name. Notifications
+   * and cancellations need a part of the action's key, since several of them share one operation
+   * name.
    */
   static String lookupKey(Action.Name name, Resource resource) {
     return switch (Task.of(name.operation())) {
@@ -47,7 +47,6 @@ final class TaskActions {
     };
   }
 
-  /** The lookup key for the cancellation of the operation with this key. */
   static String cancellationOf(String key) {
     return "cancel " + key;
   }
@@ -99,7 +98,6 @@ final class TaskActions {
     return copy;
   }
 
-  /** The first action, on a node if one is given. */
   @Nullable Action first(@Nullable Node node) {
     if (node == null) {
       return all.isEmpty() ? null : all.getFirst();
@@ -116,8 +114,8 @@ final class TaskActions {
   }
 
   /**
-   * The action on a node, or without a node for null. An earlier action that has no node yet also
-   * matches, and is assigned to the node.
+   * Finds the action on a node; for a null node, an action without a node. If an action without a
+   * node was created first, that action is given the node and returned.
    */
   @Nullable Action claim(@Nullable Node node) {
     if (node == null) {

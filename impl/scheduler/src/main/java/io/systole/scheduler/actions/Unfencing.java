@@ -17,10 +17,8 @@ import java.util.Map;
 /** Fence and unfence actions of a node (Pacemaker Explained, "Unfencing"). */
 final class Unfencing {
 
-  /** The reason shown if a device has another agent now. */
   static final String DEFINITION_CHANGED = "Device definition changed";
 
-  /** The reason shown if a device has other parameters now. */
   static final String PARAMETERS_CHANGED = "Device parameters changed";
 
   private final ActionsBuilder actions;
@@ -83,7 +81,6 @@ final class Unfencing {
     action.addMeta("digests_secure", open.toString());
   }
 
-  /** The devices that unfence, the last configured one first. */
   private List<Resource> devices() {
     List<Resource> devices = new ArrayList<>();
     for (Resource resource : actions.cluster.resources()) {
@@ -111,7 +108,7 @@ final class Unfencing {
     return !value.equals("0") && !value.isEmpty();
   }
 
-  /** Requires the unfencing of a node, since a changed device invalidates the earlier one. */
+  /** Requires a node's unfencing, as an unfencing with a device's old definition is void. */
   void deviceChanged(Resource device, Node node, String reason) {
     if (counts()
         && device.isFenceDevice()
@@ -121,9 +118,9 @@ final class Unfencing {
   }
 
   /**
-   * Whether the node was unfenced with the device's current definition, or the device unfences
-   * nothing. The device's history cannot show that: it has the old definition until the device
-   * restarts, which happens after the unfencing.
+   * Whether the node was unfenced with the device's current definition, or the device does no
+   * unfencing. The device's history is not used: it keeps the old definition until the device
+   * restarts, after the unfencing.
    */
   private boolean isUpToDate(Resource device, Node node) {
     if (!actions.cluster.unfencingDevices().contains(device.id())) {

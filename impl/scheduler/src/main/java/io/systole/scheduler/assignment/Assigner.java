@@ -233,7 +233,6 @@ final class Assigner {
     }
   }
 
-  /** Describes a colocation and the location of its primary. */
   private String with(Colocation colocation) {
     Resource primary = colocation.primary();
     Node place = assignment.location(primary);
@@ -285,19 +284,18 @@ final class Assigner {
               .filter(assignment::available)
               .orElse(natural);
     }
-    // A resource in a container stops with the container. It is not moved out first.
+    // A resource in a bundle's container stays assigned there, and stops with the container.
     boolean forced = resource.inReplica() && (chosen == null || table.get(chosen.index()) >= 0);
     assignment.assign(resource, chosen, forced, stopIfNone);
   }
 
-  /** The best node. Among equally good nodes, the resource's current node wins. */
   private Node settle(Resource resource, Scores table, Node best) {
     Resource parent = resource.parent();
     boolean uniqueInstance = parent != null && parent.isClone() && parent.unique();
     Node running =
         resource.status().running().isEmpty() ? null : AssignmentBuilder.current(resource);
-    // During a recovery, the current node wins more ties: the resource counts of the nodes, which
-    // would decide otherwise, are only temporary then.
+    // During a recovery, the current node wins more ties. The usual tie-breaker, the number of
+    // resources on each node, is only temporary then.
     boolean recovering = assignment.preferences.duties().bindAny();
     boolean stays =
         (recovering ? table.get(best.index()) >= 0 : !uniqueInstance && table.get(best.index()) > 0)

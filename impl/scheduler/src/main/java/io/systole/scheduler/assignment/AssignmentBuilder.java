@@ -251,7 +251,6 @@ final class AssignmentBuilder {
     }
   }
 
-  /** Records a resource's current scores in the score log. */
   void show(Resource resource) {
     show(resource, Assignment.Step.of(resource.kind()));
   }

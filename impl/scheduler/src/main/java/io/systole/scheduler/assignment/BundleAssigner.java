@@ -38,7 +38,7 @@ final class BundleAssigner {
       return null;
     }
     if (!assignment.provisional(bundle)) {
-      // Each further call logs the bundle's scores again.
+      // The bundle is assigned already, so only log its scores again.
       assignment.show(bundle);
       return null;
     }
@@ -74,7 +74,7 @@ final class BundleAssigner {
     Resource instance = replica.instance();
     Resource content = bundle.content();
     if (instance != null && connection != null && content != null) {
-      // Mark the clone as being assigned, or it would search for this instance's node itself.
+      // Mark the clone as being assigned, or the clone would choose the instance's node.
       Node node = assignment.cluster.node(connection.id());
       keepToReplica(instance, node);
       assignment.assigning[content.index()] = true;
@@ -117,7 +117,6 @@ final class BundleAssigner {
     }
   }
 
-  /** Restricts a bundle's content to the bundle's own nodes. */
   private void openReplicas(Resource bundle, Resource content) {
     List<Node> inside =
         bundle.replicas().stream()

@@ -16,7 +16,6 @@ final class CloneAssigner {
   private final InstanceSpreader spreading;
   private final PromotionRule promotion;
 
-  /** The helpers that apply colocations to the scores of an instance. */
   record ColocationInputs(
       Colocations colocations, ColocationScores colocationScores, ColocationEffect effect) {}
 

@@ -103,7 +103,7 @@ final class ColocatedResources {
     }
   }
 
-  /** Counts a clone's instances that are colocated already, or else its first instance. */
+  /** Adds the utilization of the instances with a member in {@code all}, or of the first. */
   private void addOneInstance(Resource clone, Set<Resource> all, Map<String, Integer> sum) {
     boolean any = false;
     for (Resource instance : assignment.children(clone)) {

@@ -193,8 +193,8 @@ final class ColocationEffect {
 
   private void interleaved(Colocation colocation, Resource dependent, Resource clone) {
     if (colocation.score() <= -Score.INFINITY && assignment.provisional(dependent)) {
-      // Keep the dependent away from all instances. If it avoided only one, each plan would move it
-      // to the node of the next instance.
+      // Keep the dependent away from all instances. If the dependent avoided only one instance,
+      // each plan would move it to the node of the next instance.
       assignment.children(clone).forEach(instance -> apply(colocation, dependent, instance));
       return;
     }

@@ -22,8 +22,8 @@ final class ColocationScores {
   private static final double FULL = Score.INFINITY;
 
   /**
-   * The most colocations to follow for a resource whose primary has already followed them all.
-   * Without this limit, each member of a long chain of colocations would walk to the chain's end.
+   * The most colocations to follow from a resource that an earlier search has covered. Without this
+   * limit, each member of a long chain of colocations would search to the chain's end.
    */
   private static final int NEAR = 200;
 
@@ -31,10 +31,13 @@ final class ColocationScores {
   private final Colocations colocations;
   private final boolean[] hearing;
 
-  /** Marks the dependents whose scores were already added to a primary's at full weight. */
+  /** By resource index: whether a primary has received the resource's scores at full weight. */
   private final boolean[] represented;
 
-  /** The step limit where {@code NEAR} does not apply. Colocations can form 2^n paths. */
+  /**
+   * The most colocations that a search follows where {@code NEAR} does not apply. A limit is needed
+   * because n colocations can form 2^n paths.
+   */
   private final int far;
 
   ColocationScores(AssignmentBuilder assignment, Colocations colocations) {
@@ -56,7 +59,7 @@ final class ColocationScores {
     static final Mode PRIMARIES = new Mode(true, false, false);
   }
 
-  /** Marks a score that fell below zero where that is not allowed. */
+  /** Marks a positive score that colocations made negative. The score ends up as 1. */
   private static final int NEAR_NOTHING = -Score.INFINITY - 1;
 
   /** A resource's own scores, plus the preferences of the resources that it depends on. */
@@ -70,7 +73,7 @@ final class ColocationScores {
       return;
     }
     double factor = colocation.score() / FULL;
-    // One node that a dependent avoids must not cost a clone an instance.
+    // A dependent must not make a clone's scores negative: the clone would lose an instance.
     Mode mode = new Mode(false, primary.isClone(), true);
     Walk walk = new Walk(mode, represented[primary.index()] ? NEAR : far, true);
     assignment.scores(
@@ -140,7 +143,7 @@ final class ColocationScores {
       path.push(new Visit(source, factor, next.iterator()));
     }
 
-    /** Follows one colocation or backtracks. Ignores preferences that would leave no node. */
+    /** Follows one colocation, unless its scores would ban all nodes, or goes one step back. */
     private Scores step(Scores table) {
       Visit visit = path.element();
       if (!visit.next.hasNext() || stepsLeft == 0 || visit.factor == 0) {
@@ -166,12 +169,11 @@ final class ColocationScores {
     }
   }
 
-  /** A visited resource, and its colocations that remain to be followed. */
   private record Visit(Resource source, double factor, Iterator<Colocation> next) {}
 
   /**
-   * The resource whose scores stand for a group: its first member. If {@code itself} is true, it is
-   * the last member, which depends on all others.
+   * Replaces a group by its first member. With {@code itself}, takes the last member instead, which
+   * depends on all other members.
    */
   private static Resource speaker(Resource source, boolean itself) {
     if (!source.isGroup() || source.children().isEmpty()) {
@@ -210,9 +212,9 @@ final class ColocationScores {
       }
       int wish = best(wishes, colocation, assignment.node(i));
       if (factor < 0 && wish < 0 && (!oneOnly || colocation.primary().stickiness() >= -wish)) {
-        // In a negative colocation, a node does not gain score just because the source avoids it.
-        // The exception is a source with only one allowed node, if the score against this node is
-        // greater than the primary's stickiness.
+        // In a negative colocation, a node gains no score just because {@code source} avoids the
+        // node. Exception: source has only one allowed node, and avoids this node with a score that
+        // outweighs the primary's stickiness.
         continue;
       }
       int sum = Score.add(weighted(wish, factor), table.get(i));

@@ -35,7 +35,7 @@ final class Colocations {
   private final Map<Resource, List<Colocation>> withThis = new LinkedHashMap<>();
   private final Map<Resource, Integer> firstUnmanaged = new LinkedHashMap<>();
 
-  /** The first colocation decides the node, so a primary with one allowed node sorts first. */
+  /** Sorts primaries with one allowed node first, as the first colocation picks the node. */
   private final Comparator<Colocation> byPrimary =
       importance(Colocation::primary)
           .thenComparing(c -> !decidesFirst(c))
@@ -55,7 +55,7 @@ final class Colocations {
     return withThis.computeIfAbsent(resource, _ -> sorted(resource, false, BY_DEPENDENT));
   }
 
-  /** All transitive primaries that match {@code open}, each after its own primaries. */
+  /** The direct and indirect primaries that match {@code open}, in dependency order. */
   List<Resource> primariesFirst(Resource resource, Predicate<Resource> open) {
     return Streams.stream(
             Traverser.<Resource>forGraph(each -> primaries(each).filter(open).toList())
@@ -103,7 +103,6 @@ final class Colocations {
         .thenComparing(c -> !other.apply(c).promotable());
   }
 
-  /** Whether the colocation is mandatory and its primary is allowed on only one node. */
   private boolean decidesFirst(Colocation colocation) {
     Resource primary = colocation.primary();
     Scores scores = preferences.scores(primary);
@@ -173,10 +172,7 @@ final class Colocations {
     }
   }
 
-  /**
-   * An unmanaged member stays where it is, so the group's colocations do not apply to later
-   * members.
-   */
+  /** Gives a group's mandatory colocations to the members after an unmanaged member. */
   private void collectPastUnmanaged(Resource group, Resource asked, Set<Colocation> into) {
     // Members are numbered in the order of their group.
     int first =

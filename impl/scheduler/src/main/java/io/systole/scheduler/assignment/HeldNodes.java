@@ -23,10 +23,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Makes nodes that are held back after repeated fencings the last choice. A first assignment does
- * not use them. Each service that then runs only in part is admitted: it may use these nodes, and
- * so may all resources that mandatory constraints tie to it. An admission is kept only if more of a
- * service runs with it. An admitted resource still prefers every other node: see {@link NodeOrder}.
+ * Uses the nodes that are held back after repeated fencings only as a last choice. A first
+ * assignment leaves these nodes out. Each service that cannot run fully without them is then
+ * admitted to them, together with all resources that mandatory constraints tie to the service. The
+ * admission is undone unless it lets more of a service run. An admitted resource still prefers
+ * every other node: see {@link NodeOrder}.
  */
 final class HeldNodes {
 
@@ -120,7 +121,10 @@ final class HeldNodes {
                 > without.getOrDefault(service, Integer.MAX_VALUE));
   }
 
-  /** Bans clones from held-back nodes again if possible: a clone fills every allowed node. */
+  /**
+   * Bans admitted clones from held-back nodes again, unless a service needs them there. A clone
+   * would otherwise start an instance on every node that it may use.
+   */
   private void dismissClones() {
     Assignment all = assignment();
     List<Resource> clones =
@@ -140,7 +144,7 @@ final class HeldNodes {
     }
   }
 
-  /** Whether a service that may use held-back nodes needs the clone to start there first. */
+  /** Whether an admitted service needs an instance of the clone on its own node to start. */
   private boolean precedesIncomplete(Resource clone) {
     return preferences.orderings().stream()
         .anyMatch(ordering -> {
@@ -177,7 +181,7 @@ final class HeldNodes {
     return new Assigner(cluster, preferences, admitted, false).assign();
   }
 
-  /** Measures how much of a service an assignment runs. Further anonymous instances add nothing. */
+  /** Measures how much of a service runs. Instances beyond the needed number do not count. */
   private final class Coverage {
 
     /** The weight of a promoted instance. An instance that may yet be promoted counts less. */
@@ -224,8 +228,8 @@ final class HeldNodes {
     }
 
     /**
-     * Rates how far an assignment gets with the promotion. An instance on a held-back node counts
-     * as progress, since its agent can set a promotion score only after the start.
+     * Returns {@code PROMOTED} if an instance is promoted. Else returns 1 if an instance is on a
+     * held-back node, since an agent can set a promotion score only after the start.
      */
     private int promotion(Assignment assignment) {
       if (instances.stream().anyMatch(one -> assignment.nextRole(one) == Role.PROMOTED)) {

@@ -27,8 +27,8 @@ final class InstanceOrder {
 
   void sort(Resource clone) {
     List<Resource> list = new ArrayList<>(assignment.children(clone));
-    // Sort orphans last. Otherwise the end of a failure could change which unmanaged instance
-    // counts towards clone-max.
+    // Sort orphans last. Otherwise the choice of the unmanaged instances that count towards
+    // clone-max could change when an instance is no longer failed.
     boolean live = assignment.cluster.isForLivePlan();
     list.sort(
         Comparator.<Resource, Boolean>comparing(one -> live && one.orphan())
@@ -89,7 +89,6 @@ final class InstanceOrder {
     return byNumber != 0 ? byNumber : a.id().compareTo(b.id());
   }
 
-  /** The node on which the instance runs; null if it is inactive or not allowed there. */
   private @Nullable Node allowedPlace(Resource instance) {
     if (instance.status().running().isEmpty()) {
       return null;

@@ -72,7 +72,10 @@ final class InstanceSpreader {
     }
   }
 
-  /** Reserves an unmanaged instance's nodes for it, since a failed instance is assigned last. */
+  /**
+   * Bans other instances from an unmanaged instance's nodes. If the unmanaged instance has failed,
+   * it is assigned last, and another instance could take its node.
+   */
   private void reserveNodes(Resource untouchable, List<Resource> instances) {
     for (Node node : untouchable.status().running()) {
       instances.stream()
@@ -103,9 +106,9 @@ final class InstanceSpreader {
   }
 
   /**
-   * Whether the scores of the clone's dependents outweigh an instance's negative score on its node.
-   * The instance must then stay: an inactive instance would get the node instead, so each plan
-   * would restart the resource there under another instance number.
+   * Whether the clone's dependents outweigh an instance's negative score on its node. The instance
+   * must then stay. If it left, an inactive instance would get the node, and each plan would
+   * restart the resource there under another instance number.
    */
   private boolean mayBeReplaced(Resource clone, Resource instance, Node node) {
     return assignment.cluster.isForLivePlan()
@@ -202,8 +205,8 @@ final class InstanceSpreader {
   }
 
   /**
-   * Whether a cloned group has an unmanaged member that runs on another node. If its members ran on
-   * two nodes, they would be read as two instances, and each plan would restart one of them.
+   * Whether a cloned group has an unmanaged member on another node. A group split over two nodes
+   * would be read as two instances, and each plan would restart one of the two.
    */
   private boolean isTiedElsewhere(Resource instance, Node node) {
     return instance.isGroup()

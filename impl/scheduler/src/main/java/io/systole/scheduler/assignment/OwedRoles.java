@@ -26,10 +26,10 @@ final class OwedRoles {
   private final AssignmentBuilder assignment;
   private final Duties duties;
 
-  /** The families in which a resource has got another node or role than the owed one. */
+  /** The families in which a resource was assigned another node or role than its duty names. */
   private final Set<Resource> diverted = new LinkedHashSet<>();
 
-  /** The families in which a recovery's node stayed allowed despite a mandatory colocation. */
+  /** The families for which {@code keepOpen} has overruled a mandatory colocation. */
   private final Set<Resource> enforced = new LinkedHashSet<>();
 
   OwedRoles(AssignmentBuilder assignment) {
@@ -37,14 +37,14 @@ final class OwedRoles {
     this.duties = assignment.preferences.duties();
   }
 
-  /** The node to which a recovery sends a primitive, unless the primitive is banned there. */
+  /** The node that a begun recovery has chosen for a primitive, unless it is banned there. */
   Optional<Node> openGoal(Resource primitive) {
     return duties.goal(primitive).filter(node -> !isBanned(primitive, node));
   }
 
   /**
-   * Allows the node that a recovery's first plan has chosen, since that plan has weighed the
-   * colocations already. A colocation can still ban the node if the family is in {@code diverted}.
+   * Keeps the node that a recovery's first plan has chosen allowed, since that plan has weighed the
+   * colocations already. A colocation's ban still applies if the family is in {@code diverted}.
    */
   void keepOpen(Resource primitive, Node goal) {
     boolean onCourse = duties.bind(primitive) && !diverted.contains(duties.family(primitive));
@@ -65,10 +65,10 @@ final class OwedRoles {
   }
 
   void notePlace(Resource primitive) {
-    // A resource that stays on several nodes has no goal node from which it could deviate.
+    // A resource that stays on several nodes has no goal node, so it is never diverted.
     boolean staysOnSeveral =
         primitive.status().running().size() > 1 && !duties.owes(primitive, Duty.Kind.STOP);
-    // An inactive resource without a goal node is not started, so it displaces no other.
+    // An inactive resource without a goal node is not started, so it diverts nothing.
     boolean isIdle = primitive.status().running().isEmpty() && duties.goal(primitive).isEmpty();
     if (duties.bind(primitive)
         && !staysOnSeveral

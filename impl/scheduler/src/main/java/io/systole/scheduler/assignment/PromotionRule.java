@@ -63,14 +63,14 @@ final class PromotionRule {
     }
   }
 
-  /** The promotion score on a node. An instance with a hold gets {@code HELD_SCORE}. */
   private OptionalInt score(Resource resource, Node node) {
     return isHeld(resource, node) ? OptionalInt.of(HELD_SCORE) : givenScore(resource, node);
   }
 
   /**
-   * Whether an instance that was found promoted stays so, because its agent has set no score since.
-   * False if too many instances are promoted: an instance without a score is then trusted least.
+   * Whether an instance that was found promoted keeps that role until its agent sets a promotion
+   * score. False if too many instances are promoted: instances without a score are then trusted
+   * least.
    */
   private boolean isHeld(Resource instance, Node node) {
     if (!hasHold(instance, node) || givenScore(instance, node).isPresent()) {
@@ -151,7 +151,7 @@ final class PromotionRule {
     return (!knownSomewhere || knownHere) && tolerated;
   }
 
-  /** Whether a node's promotion score counts for this instance: it runs there, or none does. */
+  /** Whether this instance runs on the node, or the clone is known not to run there. */
   private boolean anonymousApplies(Resource resource, Node node) {
     Resource top = resource.top();
     boolean known = false;
@@ -277,7 +277,7 @@ final class PromotionRule {
       case STARTED, UNKNOWN -> assignment.priority[index] = score(instance, node).orElse(-1);
       case UNPROMOTED, STOPPED -> assignment.priority[index] = -Score.INFINITY;
       case PROMOTED -> {
-        // No rating is needed: the instance stays promoted.
+        // The instance stays promoted, so its promotion score is not needed.
       }
     }
     addLocations(instance, node);
@@ -383,9 +383,9 @@ final class PromotionRule {
   }
 
   /**
-   * Whether an instance or member may be promoted on its node. In a cloned group this must hold for
-   * all members. But if a recovery's first plan has chosen the group for promotion, the members
-   * that this recovery stops are ignored.
+   * Whether an instance or member may be promoted on its node. A cloned group needs all its
+   * members. Exception: if a recovery has chosen the group for promotion, members that the recovery
+   * stops do not count.
    */
   private boolean mayBePromoted(Resource clone, Resource part, int[] perNode) {
     for (Resource child : part.children()) {

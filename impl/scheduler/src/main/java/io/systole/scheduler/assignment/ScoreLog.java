@@ -41,7 +41,7 @@ final class ScoreLog {
             .map(node -> new ScoreLine(step, resource.id(), node.name(), kept.get(node.index()))));
   }
 
-  /** Stops logging a cloned group's member that got no node: a retry repeats its scores. */
+  /** Stops logging a cloned group's member that got no node, as retries would log it again. */
   void close(Resource member) {
     closed.set(member.index());
   }

@@ -26,7 +26,7 @@ public final class FenceEvent {
   }
 
   /**
-   * Builds a {@code <fence_event>}. The tools pass different values for the two strings.
+   * Builds a {@code <fence_event>} from a fencing operation of the fencer.
    *
    * @param extendedStatus the extended status, written for a pending operation
    * @param completed the end time, written for a finished operation

@@ -66,7 +66,7 @@ record ResourceFilter(NameFilter names) {
     return here;
   }
 
-  /** The id of the cloned primitive or group. */
+  /** The id of the primitive or group that a clone contains. */
   static String childId(Resource clone) {
     return clone.xml().children().stream()
         .filter(c -> c.is("primitive") || c.is("group"))
@@ -75,7 +75,6 @@ record ResourceFilter(NameFilter names) {
         .orElse("");
   }
 
-  /** The parts of a replica, in display order. */
   static List<Resource> parts(Replica replica) {
     List<Resource> parts = new ArrayList<>();
     if (replica.address() != null) {

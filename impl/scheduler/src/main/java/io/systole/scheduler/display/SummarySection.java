@@ -54,7 +54,6 @@ final class SummarySection {
     return any || warned;
   }
 
-  /** A missing DC is always shown. */
   private boolean showsCoordinator() {
     return sections.contains(Section.DC) || coordinator().isEmpty();
   }

@@ -45,7 +45,6 @@ final class TicketsSection {
     return list.end();
   }
 
-  /** The section as XML; empty if there are no tickets. */
   Optional<Element> xml() {
     List<Ticket> tickets = cluster.knownTickets();
     return tickets.isEmpty()

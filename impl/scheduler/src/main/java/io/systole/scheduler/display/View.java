@@ -21,7 +21,6 @@ record View(
   /** The feature set shown for a node that is too old to report one. */
   private static final String OLD_FEATURES = "<3.15.1";
 
-  /** A view of all nodes and all resources. */
   static View of(ClusterState cluster, Detail... details) {
     return new View(
         cluster,

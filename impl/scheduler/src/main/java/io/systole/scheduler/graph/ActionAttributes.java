@@ -38,7 +38,7 @@ final class ActionAttributes {
   /** By resource index: the attributes that the actions of one task share across nodes. */
   private final @Nullable List<Common>[] common;
 
-  /** A cache: a resource's probes are written in a row, and differ only in their cluster nodes. */
+  /** The last attributes written. A resource's probes come in a row, and can reuse them. */
   private @Nullable Written last;
 
   @SuppressWarnings({"unchecked", "rawtypes"})
@@ -114,7 +114,7 @@ final class ActionAttributes {
     return element.build();
   }
 
-  /** An agent on a guest must know whether to use the node attributes of the guest or its host. */
+  /** Passes {@code container-attribute-target} to an agent that runs on a guest node. */
   private static void addGuestOptions(Action action, SortedMap<String, String> into) {
     Node node = action.node();
     Resource resource = action.resource();

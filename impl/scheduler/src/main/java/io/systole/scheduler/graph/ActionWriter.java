@@ -98,7 +98,6 @@ final class ActionWriter {
     };
   }
 
-  /** The {@code primitive} element of a resource, cached for all of its actions. */
   private Element primitive(Resource resource) {
     Element known = primitives[resource.index()];
     if (known == null) {

@@ -17,7 +17,6 @@ final class ExpectedDown {
     this.ordered = ordered;
   }
 
-  /** The ids of the nodes that an action takes down. */
   ImmutableList<String> by(Action action) {
     Node node = action.node();
     if (node == null) {

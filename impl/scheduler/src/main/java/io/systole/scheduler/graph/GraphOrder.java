@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The sequence of the actions in a graph. It is not binding, but ready actions begin in this
- * sequence, so it is Pacemaker's: by resource, the latest created action first; then the actions
- * without a resource, or of a whole bundle. The additions of a live plan follow.
+ * Sorts the actions of a graph. Ready actions begin in this sequence, so it matches Pacemaker's,
+ * although it is not binding. First come the actions of each resource, the newest first. Then come
+ * the actions without a resource or of a whole bundle, and last the actions that a live plan adds.
  */
 final class GraphOrder {
 
@@ -70,7 +70,6 @@ final class GraphOrder {
     }
   }
 
-  /** The parts of a resource. For a bundle: its content first, then the parts of each replica. */
   private List<Resource> parts(Resource resource) {
     if (!resource.isBundle()) {
       return actions.children(resource);

@@ -22,7 +22,7 @@ import java.util.Set;
 public final class MigrationCycles {
   private MigrationCycles() {}
 
-  /** The ids of the resources whose migrations wait for themselves. */
+  /** The ids of the resources whose {@code migrate_to} is in a cycle of waits. */
   public static ImmutableSet<String> in(GraphDocument graph) {
     List<Synapse> migrations =
         graph.synapses().stream()

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The attributes of {@code validate-all}, which is in no graph. They are those of a start. */
+/** Builds the attributes of a {@code validate-all} call, as for a start in a graph. */
 public final class ValidationAttributes {
 
   private ValidationAttributes() {}

@@ -28,7 +28,6 @@ public final class ClusterHealth {
   private final WantedInstances wanted;
   private final BiPredicate<Resource, Node> lost;
 
-  /** The resource, or all its instances, for each id in the configuration. */
   private final Supplier<ImmutableListMultimap<String, Resource>> byId;
 
   /**
@@ -214,7 +213,7 @@ public final class ClusterHealth {
             .isPresent();
   }
 
-  /** Whether a failed connection is starting again, which hides that its node is not reached. */
+  /** Whether the node's failed connection is starting again, so the node only seems online. */
   private boolean isReconnecting(Node node) {
     Resource connection = node.connection();
     return connection != null

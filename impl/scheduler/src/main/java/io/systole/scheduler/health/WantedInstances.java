@@ -27,7 +27,6 @@ final class WantedInstances {
   private final ClusterState cluster;
   private final boolean stopsAll;
 
-  /** The location scores, by the outermost resource. */
   private final Supplier<ImmutableListMultimap<Resource, LocationScores.Entry>> locations;
 
   private final Supplier<Preferences> preferences;
@@ -53,9 +52,9 @@ final class WantedInstances {
   }
 
   /**
-   * The wanted number of instances. For a clone this is {@code clone-max}, but no more than fit on
-   * the nodes that are not in standby. If {@code clone-max} is not set, only nodes that the
-   * constraints allow are counted; a promotable clone then still wants one unpromoted instance.
+   * The wanted number of instances. A clone wants {@code clone-max}, but no more than fit on the
+   * nodes that are not in standby. Without {@code clone-max}, only the nodes that constraints allow
+   * count, but a promotable clone still wants at least one unpromoted instance.
    */
   int count(Resource primitive) {
     Resource clone = primitive.top();
@@ -132,7 +131,7 @@ final class WantedInstances {
                 .anyMatch(part -> part.status().running().contains(node)));
   }
 
-  /** Whether constraints allow the node. Ignores manual bans, so they show as lost instances. */
+  /** Whether constraints allow the node. A manual ban is ignored, to show as a lost instance. */
   private boolean allows(Resource service, Node node) {
     DiscoveryTable discovery = preferences.get().discovery();
     if (discovery.isExclusive(service)

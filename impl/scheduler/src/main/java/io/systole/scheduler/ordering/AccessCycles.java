@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Breaks cycles around an action that gives access to a node: the start of its connection, or its
- * unfencing. Two kinds of waits are only precautions: an action waits for a probe on that node, or
- * the stop of a resource that moves there waits for the access. These waits are dropped if the
- * access itself depends on them, as if the node were unreachable.
+ * Breaks cycles around an action that gives access to a node: the start of the node's connection,
+ * or its unfencing. Two waits are only precautions: the wait for a probe on the node, and the wait
+ * of a moving resource's stop for the access action. If the access action depends on such a wait,
+ * the wait is dropped, as if the node were unreachable.
  */
 final class AccessCycles {
 
@@ -29,7 +29,6 @@ final class AccessCycles {
     this.inputs = inputs;
   }
 
-  /** Returns the links that must be dropped to break the cycles. */
   Set<Link> find() {
     ActionTable table = ordered.actions().table();
     for (Node node : ordered.actions().cluster().nodes()) {
@@ -45,7 +44,7 @@ final class AccessCycles {
     return dropped;
   }
 
-  /** Drops the precautionary links among all links for which {@code access} waits. */
+  /** Drops each wait that is only a precaution, if {@code access} depends on that wait. */
   private void free(Action access, Node node) {
     if (!inputs.inGraph(access)) {
       return;

@@ -37,7 +37,7 @@ final class ActionGraph {
   /** The notification variables of actions. */
   final Map<Action, Map<String, String>> told = new LinkedHashMap<>();
 
-  /** Empty unless the plan is a live one. */
+  /** The notification rounds in the ledger; empty unless this is a live plan. */
   final Optional<NotificationRounds> rounds;
 
   final Map<Action, LedgerStep> ledgerSteps = new LinkedHashMap<>();
@@ -85,7 +85,6 @@ final class ActionGraph {
     return after.get(action.index());
   }
 
-  /** The actions of a resource for a task that does not recur. */
   List<Action> find(Resource resource, Task task) {
     return find(resource, task.word(), 0);
   }
@@ -108,7 +107,6 @@ final class ActionGraph {
     return null;
   }
 
-  /** The first action of a resource for a task, on a node if one is given. */
   @Nullable Action first(Resource resource, Task task, @Nullable Node node) {
     return first(resource, task.word(), node);
   }
@@ -183,7 +181,7 @@ final class ActionGraph {
     return true;
   }
 
-  /** Whether a link is new. Only links beyond the first few of both ends are in {@code pairs}. */
+  /** Whether a link is new. Searches the first few links of each action, then {@code pairs}. */
   private boolean isNew(Action first, Action then, int relations) {
     List<Link> out = after(first);
     List<Link> in = before(then);

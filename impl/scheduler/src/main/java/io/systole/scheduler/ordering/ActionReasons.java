@@ -33,7 +33,7 @@ final class ActionReasons {
     }
   }
 
-  /** Records {@code cause} for each flag that the action has and {@code rest} lacks. */
+  /** Records {@code cause} as the reason why the action loses the flags not in {@code rest}. */
   void recordCleared(Action action, int rest, Action cause) {
     for (int flag : EXPLAINED) {
       if (flags.has(action, flag) && (rest & flag) == 0) {
@@ -43,7 +43,7 @@ final class ActionReasons {
   }
 
   private void note(Action action, int flag, Action cause) {
-    // The first reason stays, unless the new one explains why a move cannot be a migration.
+    // Keep the first reason, unless the new reason explains why a migration is impossible.
     boolean tellsMore = flag == Flags.MIGRATABLE || of(action) == ActionReason.Simple.NONE;
     // A cause within the same resource, such as a start that requires the stop, explains nothing.
     boolean ownDoing = cause.resource() != null && cause.resource() == action.resource();

@@ -85,7 +85,7 @@ final class BlockedCloneStarts {
         && !Interleaving.pairsStarts(first, then);
   }
 
-  /** Whether this end is a runnable start. If not, the ordering must still stop the dependent. */
+  /** Whether an ordering's end is a runnable start. If not, the dependent must still stop. */
   private boolean canStart(Resource resource, Ordering.End end) {
     Action start = end.task() == Task.START ? graph.first(resource, Task.START, null) : null;
     return start != null && graph.flags.has(start, Flags.RUNNABLE);

@@ -48,7 +48,7 @@ final class ClaimLinks {
       probesOfAccess(node).forEach(probe -> freeFromRestart(probe, node));
 
       agenda.holdActivations(answers, rivals(one.claim()));
-      // The connection and machine stop after the probes, which show what must stop first.
+      // Stop the connection and the machine only after the probes have found what runs there.
       agenda.hold(answers, accessTo(node).filter(action -> agenda.isOrder(action, Task.STOP)));
       Stream.concat(answers.stream(), accessTo(node).filter(Action::isProbe))
           .forEach(probe -> confirming.put(agenda.subjects.named(name).getFirst(), probe));
@@ -92,8 +92,8 @@ final class ClaimLinks {
   }
 
   /**
-   * Delays promotions while a start runs on a node with a claim on the promoted role. The start
-   * does not end that role, so the next plan has to probe the instance there.
+   * Delays promotions while a start runs on a node that has a claim on the promoted role. A start
+   * does not end the promoted role, so the next plan has to probe the instance on that node.
    */
   private void awaitNeedlessStart(Claim claim) {
     for (LedgerEntry start : agenda.underWay.entriesOf(claim.resource())) {
@@ -108,7 +108,7 @@ final class ClaimLinks {
     }
   }
 
-  /** Whether no plan can probe a claim. A guest can still be probed after it has migrated. */
+  /** Whether neither this plan nor a later plan can probe the claimed resource. */
   private boolean cannotBeProbed(OpenClaims.Open open) {
     Node node = agenda.subjects.node(open.claim().node());
     boolean later =
@@ -128,7 +128,7 @@ final class ClaimLinks {
     return node.online() ? List.of() : accessTo(node).filter(Action::isProbe).toList();
   }
 
-  /** The actions after which a further plan can probe a remote node. */
+  /** The actions that must end before a later plan can probe a remote node. */
   private List<Action> beforeProbes(Node node) {
     List<Action> probes = probesOfAccess(node);
     boolean runs = node.machine().filter(one -> !one.status().running().isEmpty()).isPresent();
@@ -146,7 +146,6 @@ final class ClaimLinks {
             agenda.free(probe, first -> first.resource() == machine && first.is(Task.START)));
   }
 
-  /** The actions of the connection and the machine of a node. */
   private Stream<Action> accessTo(Node node) {
     return Stream.concat(Stream.ofNullable(node.connection()), node.machine().stream())
         .flatMap(agenda::of);

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * Orders the clearing of a fail count after the resource's stops, and before its activations. A
- * change of the configuration causes such a clean-up. It erases the reason for a recovery, and may
- * allow the resource on the node again.
+ * change of the configuration causes the clearing. Once the fail count is gone, nothing calls for
+ * the recovery any more, and the resource may be allowed on the node again.
  */
 record Cleanups(LiveActions agenda, DutyRecorder duties) {
   void order() {
@@ -31,12 +31,12 @@ record Cleanups(LiveActions agenda, DutyRecorder duties) {
             .filter(one -> one.resource() == null || agenda.isOrder(one))
             .distinct()
             .toList();
-    // Drop the opposite ordering that a deleted resource has: its clean-up may need a new
-    // connection, so its stop cannot wait for it.
+    // A deleted resource's stop normally waits for the clean-up. Drop that wait, since the clean-up
+    // may need a new connection.
     exits.forEach(one -> agenda.free(one, cleanup::equals));
     exits.forEach(one -> agenda.hold(List.of(one), Stream.of(cleanup)));
     agenda.holdActivations(List.of(cleanup), agenda.of(resource.nameOnNodes()));
-    // Store the clean-up as a duty: after the stop, no history shows the changed definition.
+    // Store the clean-up as a duty, since the stop erases the sign of a changed definition.
     boolean owed = !exits.isEmpty() || agenda.duties().owesCleanup(resource, node);
     if (owed && NodeName.isValid(node.name())) {
       duties.oweUntil(

@@ -25,12 +25,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Keeps the notifications of one clone complete across plans. A plan that continues the same task
- * repeats no notification. Any other plan first notifies the instances of the finished operations.
+ * Completes a clone's notifications if a new plan interrupts them. If the new plan continues the
+ * same task, such as a start, no notification is repeated. Otherwise the new plan first sends the
+ * post-notifications for the operations that have finished.
  */
 final class CloneNotifications {
 
-  /** The objects that the notifications of all clones share. */
   record Shared(
       LiveActions agenda,
       NotificationRounds rounds,
@@ -80,9 +80,9 @@ final class CloneNotifications {
   }
 
   /**
-   * The probes that show whether an instance was lost during a notification round, since a node
-   * that is back from a fencing looks like a cleaned-up node. The DC plans again after them,
-   * because the other instances must first be notified of such a loss.
+   * The probes that show whether an instance was lost during a notification round: without a probe,
+   * a node that is back from a fencing looks like a cleaned-up node. The DC plans again after the
+   * probes, to notify the other instances of a lost instance first.
    */
   private List<Action> decidingProbes() {
     return NotificationRound.TASKS.stream()
@@ -145,7 +145,7 @@ final class CloneNotifications {
     }
   }
 
-  /** Plans again after a node's fencing, since only the next plan can announce its instance. */
+  /** Plans again after a node's fencing, as only the next plan can report the lost instance. */
   private Action planAfterFencing(Node node, Task task) {
     return agenda.ledger.replan(
         new NodeName(node.name()),
@@ -153,7 +153,7 @@ final class CloneNotifications {
         agenda.on(node).filter(Action::isFencing).toList());
   }
 
-  /** Whether to postpone notifications, as only a later plan can reach some active instance. */
+  /** Whether to postpone notifications until a later plan can reach all active instances. */
   private boolean hasToWait() {
     List<Place> unseen = unseen();
     planned.stream()
@@ -201,7 +201,7 @@ final class CloneNotifications {
         && instance.status().running().stream().anyMatch(LedgerNames::isReachable);
   }
 
-  /** The instances whose role a planned fencing ends, even if their own actions are blocked. */
+  /** The instances that a planned fencing demotes or stops, even if their actions are blocked. */
   private Map<Place, String> toBeFenced(Task task) {
     Map<Place, String> all = new LinkedHashMap<>();
     for (Resource instance : clone.primitives().toList()) {
@@ -248,13 +248,13 @@ final class CloneNotifications {
     }
   }
 
-  /** Merges the round that has begun with the plan's round. */
+  /** Merges the notification round that has begun with this plan's actions for the same task. */
   private void join(NotificationRound round, Map<Place, String> reached, List<Action> orders) {
     for (Action order : round.entries().isEmpty() ? List.<Action>of() : orders) {
       Map<Place, String> announced = round.announced(name -> agenda.meta(order, name));
       Place place = Place.of(order);
       if (isOfType(order, "pre")) {
-        // Skip a repeated pre-notification, and that for an instance started in the same round.
+        // Skip the pre-notification if it was sent already, or its receiver has just started.
         if ((round.task() == Task.START && reached.containsKey(place))
             || round.hasAnnounced(announced.keySet(), place)) {
           agenda.skip(order);
@@ -279,11 +279,11 @@ final class CloneNotifications {
     agenda.order(end, release);
     agenda.order(reconnections().stream(), release);
 
-    // Store the duties first: the dropped entries may be the only record of a fenced instance.
+    // Store the duties first, as the released entries may alone record a fenced instance.
     shared.duties.storeBefore(release);
     awaitAll(round.entries(), end);
     earlier.add(end);
-    // Wait for the probes: they may find another instance to notify, or that one was lost.
+    // Wait for the probes, which may find a further instance to notify, or a lost instance.
     for (Action probe :
         Stream.concat(planned.stream(), probesOfLostNodes())
             .filter(agenda::isFirstProbe)
@@ -299,9 +299,9 @@ final class CloneNotifications {
   }
 
   /**
-   * Adds the missing post-notifications for active instances, except those that this notification
-   * round should have stopped. An unmanaged or stopping instance gets one only if it has received a
-   * call in this notification round.
+   * Adds the post-notifications that active instances still lack. Skips the instances that this
+   * notification round should have stopped. Skips an unmanaged or stopping instance too, unless it
+   * has received a call in this notification round.
    */
   private List<Action> owed(NotificationRound round, Map<Place, String> reached) {
     Set<LedgerEntry> sent = round.notifications("post").collect(toImmutableSet());

@@ -24,7 +24,7 @@ final class CollectiveActions {
   private final ActionGraph graph;
   private final Tally nothing = new Tally();
 
-  // Each part has links to its collective, so a search per link would take quadratic time.
+  // Caches. Searching a collective's parts again for each link would take quadratic time.
   private final Map<Action, Parts> parts = new LinkedHashMap<>();
   private final Map<Viewpoint, List<Action>> sameTask = new LinkedHashMap<>();
 
@@ -35,7 +35,7 @@ final class CollectiveActions {
     }
   }
 
-  /** The parts' actions for one action of a collective: tallies of primitives, a list of groups. */
+  /** The parts' actions behind a collective's action: primitives are counted, groups listed. */
   private record Parts(Tally anywhere, Map<Node, Tally> byNode, List<Action> groups) {}
 
   CollectiveActions(ActionGraph graph) {
@@ -52,7 +52,7 @@ final class CollectiveActions {
     if (node == null || !resource.isClone()) {
       return anywhere;
     }
-    // For an ordering, a runnable instance on any node is enough.
+    // The clone's action counts as runnable if an instance's action is runnable on any node.
     return flags(action, node) | (anywhere & Flags.RUNNABLE);
   }
 
@@ -97,7 +97,7 @@ final class CollectiveActions {
       flags &= ~Flags.OPTIONAL;
       graph.flags.clear(action, Flags.OPTIONAL);
     }
-    // The clone's stop can also complete if a recovery has stopped its instances already.
+    // A clone's stop also completes if an earlier plan has stopped the instances already.
     boolean possible =
         instances.anyPossible()
             || (action.is(Task.STOPPED) && graph.actions.preferences().duties().stops(clone));
@@ -110,7 +110,10 @@ final class CollectiveActions {
     return flags;
   }
 
-  /** Whether nothing will run in a bundle's containers. Pacemaker starts dependents anyway. */
+  /**
+   * Whether no container of a bundle will run its content. A live plan then blocks the bundle's
+   * dependents, while Pacemaker starts them anyway.
+   */
   private boolean staysEmpty(Resource collective) {
     Resource content = collective.isBundle() ? collective.content() : null;
     return content != null
@@ -142,7 +145,6 @@ final class CollectiveActions {
     return all;
   }
 
-  /** One walk over the instances serves all nodes. */
   private Parts findParts(Action action, Resource collective) {
     Parts found = new Parts(new Tally(), new LinkedHashMap<>(), new ArrayList<>(0));
     for (Resource instance : instances(action, collective)) {
@@ -229,9 +231,7 @@ final class CollectiveActions {
     };
   }
 
-  /**
-   * Returns the action to wait for. After a collective this is its completion, not its beginning.
-   */
+  /** The action to wait for: for a group's start, for example, the group's {@code running}. */
   Action awaited(Action first) {
     Resource resource = first.resource();
     if (resource == null || resource.isPrimitive() || first.interval() > 0) {

@@ -76,12 +76,12 @@ final class ColocationBlocking {
     for (Action action : graph.of(resource)) {
       if (action.is(task) && graph.reasons.block(action, new ActionReason.Colocated(primary))) {
         blockDependents(action);
-        // Propagate at once. The parts that become unrunnable by this are then not blocked again.
+        // Propagate at once, so the parts that become unrunnable need not be blocked below.
         propagation.visit(action);
         propagation.enqueueAround(action);
       }
     }
-    // Blocking a container also blocks its content, unless no container is assigned to a node.
+    // A bundle's content is blocked through its containers, unless no container has a node.
     boolean follows = task == Task.START && graph.actions.assignment().location(resource) != null;
     (follows ? resource.located() : resource.children())
         .forEach(child -> block(child, task, primary));

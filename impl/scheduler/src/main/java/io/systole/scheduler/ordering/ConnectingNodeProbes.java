@@ -10,10 +10,11 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Drops needless waits for probes on connecting nodes. A start waits for its resource's probes on
- * all nodes, but a remote node that is off delays them until a timeout, and a guest until it has
- * booted. So nothing waits for such a probe if the resource is not expected there. The DC plans
- * again when the node has connected, so the actions on that node still follow their probes.
+ * Drops needless waits for probes on nodes that are still connecting. A start waits for its
+ * resource's probes on all nodes, but a remote node that is off answers only by a timeout, and a
+ * guest only after its boot. So no action on another node waits for a probe that is expected to
+ * find nothing. The connecting node's own actions still follow its probes: the DC plans again once
+ * the node has connected.
  */
 record ConnectingNodeProbes(LiveActions agenda) {
 
@@ -38,9 +39,8 @@ record ConnectingNodeProbes(LiveActions agenda) {
   }
 
   /**
-   * Whether no resource is expected on a remote node. That holds after its fencing. It also holds
-   * if the failed start of its connection is retried for ever, or the wait for its probes would
-   * never end.
+   * Whether no resource is expected on a remote node: the node was fenced, or its connection fails
+   * to start and is retried for ever. In the second case, a wait for the probes would never end.
    */
   private boolean isEmpty(Node remote, Resource connection) {
     return remote.remoteWasFenced()

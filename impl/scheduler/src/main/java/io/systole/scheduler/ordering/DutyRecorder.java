@@ -47,7 +47,7 @@ final class DutyRecorder {
     this.agenda = agenda;
   }
 
-  /** Stores duties until the actions are done. Later plans then rely on the ledger's entries. */
+  /** Stores duties, and removes them after the actions, whose ledger entries replace them. */
   Action oweUntil(List<Duty> duties, List<Action> orderings) {
     Action point = agenda.ledger.discharge(duties, orderings);
     groundless.addAll(duties);
@@ -116,7 +116,10 @@ final class DutyRecorder {
     }
   }
 
-  /** Stores the duties of primaries. Each ends at its demotion, as the node may then leave. */
+  /**
+   * Stores the duties of promoted instances. A duty to resign ends with the instance's demotion,
+   * because the node may leave afterwards.
+   */
   private void addForPrimaries() {
     Map<String, Duty> lasting = new LinkedHashMap<>();
     for (Duty duty : agenda.dutiesOfPrimaries()) {
@@ -137,7 +140,7 @@ final class DutyRecorder {
     postpone(List.copyOf(lasting.values()));
   }
 
-  /** Plans again after a former primary's probe: any result decides whether it has failed. */
+  /** Plans again after a former primary's probe, which shows whether the primary has failed. */
   private void awaitProbe(Duty primary) {
     Node node = agenda.cluster.node(primary.node().value());
     if (primary.task() != Duty.Kind.RESIGN || node == null) {
@@ -176,7 +179,7 @@ final class DutyRecorder {
         .toList();
   }
 
-  /** Keeps the stored order of an ordered clone's steps, even if instances are renumbered. */
+  /** Sorts actions like their stored duties, since instance numbers may have changed. */
   private Comparator<Action> inOrder() {
     return Comparator.<Action>comparingInt(
             action -> agenda.duties().place(duty(action).orElseThrow()))
@@ -207,7 +210,7 @@ final class DutyRecorder {
         && !requireNonNull(guest.connection()).status().failed();
   }
 
-  /** The guests that the plan fences. For an empty guest, it only stops the machine. */
+  /** The guests that the plan fences, or whose machine it stops after a failed connection. */
   private Stream<Node> endedGuests() {
     ImmutableSet<Resource> stopped =
         agenda.all(one -> one.is(Task.STOP) && agenda.isOrder(one)).stream()
@@ -223,9 +226,9 @@ final class DutyRecorder {
   }
 
   /**
-   * The duties to fence a guest. Any later operation on its machine, or a working connection, ends
-   * them. There are none if the guest only seems lost, because a clean-up has hidden the connection
-   * to its host.
+   * The duties to fence a guest. They end with any later operation on the guest's machine, or with
+   * a working connection. A guest gets no duty if it only seems lost because a clean-up has erased
+   * the history of the connection to its host.
    */
   private static Stream<Duty> ofGuest(Node guest) {
     return guest.machine().stream()
@@ -249,8 +252,8 @@ final class DutyRecorder {
   }
 
   /**
-   * Requests a review: one more plan after this one, for unforeseen or postponed work. A review
-   * requests no further review, so plans that never become empty do not run without a pause.
+   * Requests a review: one more plan after this plan, for unforeseen or postponed work. A review
+   * requests no further review, or plans that are never empty would follow each other for ever.
    */
   private void askForReview(Duty any, List<Action> last) {
     Duty review = new Duty(any.resource(), any.node(), Duty.Kind.REVIEW, "", "");
@@ -263,8 +266,8 @@ final class DutyRecorder {
   }
 
   /**
-   * Plans again after the last step of each family that has its own review duty. The duties of one
-   * family are recognized by their equal {@code grounds}.
+   * Plans again as soon as a family with a {@code REVIEW} duty has finished its actions. The duties
+   * of one family have equal {@code grounds}.
    *
    * @param actions the planned actions, by the ids of their duties
    */

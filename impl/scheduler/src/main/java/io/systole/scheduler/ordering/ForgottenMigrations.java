@@ -14,18 +14,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Orders probes in case a migration runs that the ledger has forgotten. That happens if all cluster
- * nodes restart, and the migration's source does not. A probe that finds nothing on the target then
- * proves nothing until each possible source has answered or is fenced.
+ * Orders probes in case a migration runs that is missing from the ledger. This can happen if all
+ * cluster nodes restart while the migration's source keeps running. The resource may then still
+ * arrive on a target after a probe has found nothing there. So the probe waits until each possible
+ * source has been probed or fenced.
  *
- * <p>Without quorum nothing can be fenced, but probes must still find the resources to stop. Such a
- * probe runs at once. The ledger keeps its entry, and a plan with quorum repeats the probe.
+ * <p>Without quorum no node can be fenced, but probes must still find the resources to stop. The
+ * probe then runs at once, the ledger keeps its entry, and a plan with quorum repeats the probe.
  */
 record ForgottenMigrations(LiveActions agenda) {
 
-  /**
-   * @param unheard the remote nodes that may hold anything
-   */
+  /** @param unheard the remote nodes whose claims are unknown */
   void order(UnconnectedNodes unheard) {
     List<LedgerEntry> early = agenda.underWay.earlyProbes();
     agenda.ledger.keep(early, List.of());
@@ -45,7 +44,7 @@ record ForgottenMigrations(LiveActions agenda) {
         after("unheard_nodes", Stream.concat(fencings.stream(), unheard.answers()));
     for (Resource resource : movable) {
       if (agenda.underWay.canFence()) {
-        // A guest's machine runs only on cluster nodes, so remote nodes need not answer for it.
+        // A guest's machine runs only on cluster nodes, so its probes wait for no remote node.
         List<Action> unknown = machines.contains(resource) ? fencings : answers;
         agenda.hold(
             Stream.concat(unknown.stream(), holders(resource)).toList(), probes(resource, false));
@@ -64,7 +63,7 @@ record ForgottenMigrations(LiveActions agenda) {
         && !agenda.underWay.runsOnce(resource);
   }
 
-  /** The lost cluster nodes that have not joined since the status began. */
+  /** The unclean cluster nodes for which the status has no history. */
   private List<Node> withoutHistory() {
     Set<String> heard =
         NodeState.all(agenda.underWay.present().cib()).stream()

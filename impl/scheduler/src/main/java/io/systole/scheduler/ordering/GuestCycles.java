@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Breaks cycles around the stop of a machine that fences its guest. The stop does not wait for
- * actions that need this fencing, such as the stop of a clone with an instance in the guest.
+ * Breaks cycles around the stop of a guest's machine, which serves as the guest's fencing. The stop
+ * must not wait for an action that needs the fencing, such as the stop of a clone with an instance
+ * in the guest.
  */
 final class GuestCycles {
 
@@ -20,7 +21,6 @@ final class GuestCycles {
     this.waits = new Waits(ordered, inputs::awaited);
   }
 
-  /** Returns the links that must be dropped to break the cycles. */
   List<Link> find() {
     List<Link> dropped = new ArrayList<>();
     for (Action action : ordered.all()) {

@@ -27,7 +27,6 @@ public final class Inputs {
 
   private final OrderedActions ordered;
 
-  /** The links that are dropped to break a cycle. */
   private final Set<Link> dropped;
 
   Inputs(OrderedActions ordered) {
@@ -148,14 +147,14 @@ public final class Inputs {
     return link.flags() == HERE_OR_TARGET;
   }
 
-  /** Whether a link holds only on one node, and does not count for its two actions. */
+  /** Whether a link is limited to actions on the same node, and is ignored in this plan. */
   public boolean elsewhere(Link link) {
     return (link.flags() == HERE_OR_TARGET || link.flags() == REQUIRED_HERE)
         && ordered.runnable(link.first())
         && !counts(link);
   }
 
-  /** Whether capacity is freed on the node that needs it. For a migration that is the target. */
+  /** Whether the link frees capacity on the node where the resource starts or arrives. */
   private boolean concernsTarget(Link link) {
     Node freed = link.first().node();
     Resource resource = link.then().resource();
@@ -165,7 +164,7 @@ public final class Inputs {
     return freed != null && freed == link.then().node() && !ordered.optional(link.first());
   }
 
-  /** A failed stop that may not be repeated must not hold up a clone. */
+  /** Whether a link makes a clone wait for the stop of a failed, unmanaged resource. */
   private boolean stuckBeforeClone(Link link) {
     Resource first = link.first().resource();
     Resource then = link.then().resource();

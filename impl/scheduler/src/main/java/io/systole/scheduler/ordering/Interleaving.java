@@ -41,15 +41,14 @@ final class Interleaving {
     return a != b && collective(a) && collective(b) && (a.interleave() || b.interleave());
   }
 
-  /** Whether each instance of {@code then} starts after its own instance of {@code first}. */
+  /** Whether each instance of {@code then} waits only for the local instance of {@code first}. */
   static boolean pairsStarts(Resource first, Resource then) {
     return mayPair(first, then) && then.interleave();
   }
 
   /**
-   * Whether an ordering of this task between two clones needs only the links between paired
-   * instances. False if the first clone has notifications, since they tie all its instances
-   * together.
+   * Whether an ordering of two clones for this task needs links only between the instances on each
+   * node. False if {@code first} has notifications, which involve all its instances.
    */
   static boolean standsAlone(Resource first, Resource then, Task task) {
     return first != then
@@ -67,13 +66,13 @@ final class Interleaving {
     return resource.isClone() || resource.isBundle();
   }
 
-  /** In a bundle, the resource to wait for is the content, but for a stop the container. */
+  /** In a bundle, actions wait for the container's stop, but otherwise for the content. */
   private static Resource waitedFor(Action first, Resource collective, Resource instance) {
     boolean ends = first.is(Task.STOP) || first.is(Task.STOPPED);
     return ends ? instance : content(collective, instance);
   }
 
-  /** In a bundle, the container waits, but for a promotion or demotion the content. */
+  /** In a bundle, the content waits for a promotion or demotion; else the container waits. */
   private static Resource waiting(Action then, Resource collective, Resource instance) {
     return switch (then.task()) {
       case PROMOTE, PROMOTED, DEMOTE, DEMOTED -> content(collective, instance);

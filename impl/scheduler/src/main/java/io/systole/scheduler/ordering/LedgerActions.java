@@ -46,8 +46,8 @@ final class LedgerActions {
   }
 
   /**
-   * Adds a step after the actions, at which the ledger drops their entries and the given entries.
-   * If a given entry is still open, the caller must make the step wait for its end.
+   * Adds a step that follows {@code actions}, and drops their entries and {@code entries} from the
+   * ledger. The caller must make the step wait for each of {@code entries} that is still open.
    */
   Action release(String subject, List<LedgerEntry> entries, List<Action> actions) {
     keep(entries, actions);
@@ -56,12 +56,11 @@ final class LedgerActions {
     return after(actions, LedgerMarks.RELEASE, subject, step);
   }
 
-  /** Adds a pseudo-action that waits for these actions. */
   Action point(String subject, List<Action> actions) {
     return after(actions, "settled", subject, new LedgerStep.Point());
   }
 
-  /** Adds a step after the actions, at which the given duties replace the stored duties. */
+  /** Adds a step that follows {@code actions}, and replaces the stored duties. */
   Action store(List<Duty> duties, List<Action> actions) {
     return after(actions, LedgerMarks.OWE, "duties", new LedgerStep.OfDuties(duties));
   }

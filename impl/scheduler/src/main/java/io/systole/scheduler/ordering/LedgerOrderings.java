@@ -124,7 +124,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** Whether a demotion runs after a refresh. Only its result shows the parameters in use. */
+  /** Whether a demotion runs after a refresh, so the parameters in use are not yet known. */
   private boolean hidesParameters(LedgerEntry.Call call) {
     LedgerNames present = underWay.subjects();
     return call.is(Task.DEMOTE)
@@ -136,9 +136,9 @@ final class LedgerOrderings {
   }
 
   /**
-   * Makes a planned probe or monitor wait for the same running call instead of repeating it. The
-   * plan contains such a repetition because it assumes no result for these calls. Returns whether a
-   * planned action expects the same result as the running call.
+   * Makes a planned probe or monitor wait for the same call if that is running already, instead of
+   * repeating the call. Plans contain such repetitions because they assume no result for a running
+   * probe or monitor. Returns whether a planned action expects the same result as the running call.
    */
   private boolean takeOver(LedgerEntry intent, Node node, Action end) {
     LedgerEntry.Call call = intent.call();
@@ -208,7 +208,7 @@ final class LedgerOrderings {
 
   /**
    * Orders promotions after the demotions on other nodes. The clone's own orderings miss the
-   * members of a half promoted group, since such a group does not count as promoted.
+   * members of a half promoted group, because that group does not count as promoted.
    */
   private void holdPromotions() {
     for (Action promote : agenda.all(one -> agenda.isOrder(one, Task.PROMOTE))) {
@@ -235,7 +235,7 @@ final class LedgerOrderings {
         && there.stream().noneMatch(one -> agenda.isOrder(one, Task.MIGRATE_TO));
   }
 
-  /** Runs an owed promotion before a reload, which is recorded as a promotion and hides it. */
+  /** Runs an owed promotion before a reload, whose history entry would look like a promotion. */
   private void promoteBeforeReloads() {
     for (Action reload : agenda.all(one -> agenda.isOrder(one, Task.RELOAD_AGENT))) {
       Resource resource = requireNonNull(reload.resource());
@@ -293,7 +293,7 @@ final class LedgerOrderings {
             .anyMatch(last -> last.rc() == OcfResult.OK && last.task() != Task.PROMOTE);
   }
 
-  /** Whether a claim shows that the resource is not promoted there. Claims outlast a refresh. */
+  /** Whether a claim, which outlasts a refresh, shows the resource as unpromoted on the node. */
   private boolean isClaimedUnpromoted(String name, Node node) {
     return underWay.entriesOf(name).stream()
             .noneMatch(one -> one.call().is(Task.PROMOTE) && isOn(one.call().node(), node))
@@ -306,7 +306,7 @@ final class LedgerOrderings {
     return NodeName.same(name.value(), node.name());
   }
 
-  /** Whether a stop or demotion is done already, and only another node's history asks for it. */
+  /** Whether an owed stop or demotion has succeeded already, so the action would repeat it. */
   private boolean repeatsDuty(Action action) {
     return action.takesDown()
         && agenda.isOrder(action)
@@ -317,7 +317,10 @@ final class LedgerOrderings {
                 requireNonNull(action.resource()), action.task(), requireNonNull(action.node()));
   }
 
-  /** Makes a shutdown wait for the node's operations, as a node that has left counts as empty. */
+  /**
+   * Makes a node's shutdown wait for the operations on that node, because a node that has left
+   * counts as running nothing.
+   */
   private void holdShutdowns() {
     for (Action shutdown : agenda.all(one -> one.is(Task.SHUTDOWN))) {
       Node node = requireNonNull(shutdown.node());
@@ -335,7 +338,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** The starts and promotions in the families of unmanaged resources on a leaving node. */
+  /** The starts and promotions in each family that has an unmanaged resource on the node. */
   private Stream<Action> activationsBeside(Node leaving) {
     List<Resource> left =
         leaving.running().stream().filter(one -> !agenda.assignment().managed(one)).toList();

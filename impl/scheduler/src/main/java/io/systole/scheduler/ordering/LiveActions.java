@@ -111,7 +111,6 @@ final class LiveActions {
     return of(name).filter(one -> one.node() == node);
   }
 
-  /** The actions of a resource and of its parts. */
   Stream<Action> within(Resource resource) {
     return Stream.concat(of(resource), resource.children().stream().flatMap(this::within));
   }
@@ -132,7 +131,7 @@ final class LiveActions {
         .map(ledger::begun);
   }
 
-  /** The planned fencing that ends an entry of the ledger: of its node, or of that node's host. */
+  /** The planned fencing that ends a ledger entry: of the entry's node or that node's host. */
   Optional<Action> fencingOf(LedgerEntry intent) {
     return Stream.of(intent.call().performer(), intent.call().node())
         .flatMap(name -> Stream.ofNullable(cluster.node(name.value())))
@@ -145,12 +144,14 @@ final class LiveActions {
     return ordered.isOrder(action);
   }
 
-  /** Whether a node receives an order for this task. */
   boolean isOrder(Action action, Task task) {
     return action.is(task) && isOrder(action);
   }
 
-  /** Whether the action is a probe without planned inputs, so that any action may wait for it. */
+  /**
+   * Whether the action is a probe that waits only for steps of the ledger. Any action can wait for
+   * this probe without creating a cycle.
+   */
   boolean isFirstProbe(Action action) {
     return action.isProbe()
         && ordered.inputs().of(action).allMatch(first -> ordered.ledgerStep(first).isPresent());
@@ -199,7 +200,7 @@ final class LiveActions {
     held.stream().filter(one -> !needed.contains(one)).forEach(one -> order(firsts.stream(), one));
   }
 
-  /** Like {@code hold}, but only orders that activate a resource have to wait. */
+  /** Like {@code hold}, but only the actions that activate a resource have to wait. */
   void holdActivations(List<Action> firsts, Stream<Action> thens) {
     hold(firsts, thens.filter(one -> isOrder(one) && one.task().activates()));
   }
@@ -211,8 +212,8 @@ final class LiveActions {
   // Changes
 
   /**
-   * Adds an operation that an earlier plan owes. It runs before the plan's other actions of the
-   * resource, and so through the present host of a remote node.
+   * Adds an operation that an earlier plan owes. The operation runs before the resource's other
+   * actions, so it reaches a remote node through the connection's present host.
    *
    * @param variables the agent's variables, in addition to the options of the operation
    */
@@ -237,7 +238,7 @@ final class LiveActions {
     return action;
   }
 
-  /** Turns an action whose order an earlier plan has sent into a pseudo-action. */
+  /** Turns an action into a pseudo-action, so that the DC sends no order for it. */
   void skip(Action action) {
     graph.flags.set(action, Flags.PSEUDO);
     graph.marks.removeAll(action);
@@ -248,7 +249,6 @@ final class LiveActions {
     mark(action, LedgerMarks.REPLANS);
   }
 
-  /** Gives an action one of the {@link LedgerMarks}. */
   void mark(Action action, String mark) {
     graph.marks.put(action, mark);
   }

@@ -20,7 +20,6 @@ final class LoadCycles {
     this.waits = new Waits(ordered, link -> !dropped.contains(link) && inputs.awaited(link));
   }
 
-  /** Returns the links that must be dropped to break the cycles. */
   Set<Link> find() {
     for (Action action : ordered.all().reversed()) {
       if (!action.is(Task.MIGRATE_TO)) {

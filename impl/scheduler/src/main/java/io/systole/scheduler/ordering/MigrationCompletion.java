@@ -56,8 +56,8 @@ final class MigrationCompletion {
   }
 
   /**
-   * Orders the stops on the sources of migrations as the resources' stops are ordered. If a source
-   * is a remote node whose connection migrates too, the resource stops before the connection does.
+   * Applies the stop orderings between resources to the stops that end their migrations. If a
+   * migration's source is a remote node whose connection migrates too, the resource stops first.
    */
   void orderStops() {
     if (underWay.migrations().isEmpty()) {
@@ -134,14 +134,17 @@ final class MigrationCompletion {
           begun.addMigrated(new RunningOperationLinks.Begun(resource, Task.STOP, node, end)));
     }
 
-    /** Keeps the entries until a lost source is fenced, or it would seem to run a second copy. */
+    /**
+     * Keeps the migration's entries until a lost source is fenced. Without the entries, the source
+     * would seem to run a second copy of the resource.
+     */
     private void awaitFencing(Node source) {
       List<Action> fencings = agenda.on(source).filter(Action::isFencing).toList();
       chain.addAll(fencings);
       complete &= !fencings.isEmpty() || !source.unclean();
     }
 
-    /** Whether a stop must be repeated, as its result was lost with a remote source's host. */
+    /** Whether a stop's result was lost with a remote node's host, so the stop must be repeated. */
     private static boolean isLostStop(LedgerEntry entry) {
       return entry.call().is(Task.STOP) && entry.stage() == LedgerEntry.Stage.LOST;
     }

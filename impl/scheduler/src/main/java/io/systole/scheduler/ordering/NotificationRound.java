@@ -51,7 +51,6 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
         : intent.call().task();
   }
 
-  /** The notifications of the type {@code pre} or {@code post}. */
   Stream<LedgerEntry> notifications(String type) {
     return entries.stream()
         .filter(one -> one.call().is(Task.NOTIFY) && one.meta("notify_type").equals(type));
@@ -62,7 +61,7 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
     return listed(task.word(), variables);
   }
 
-  /** Whether a plan may add further operations: nothing has failed, and the end is not reported. */
+  /** Whether operations may still be added: none has failed, and no post-notification exists. */
   boolean isOpen() {
     return notifications("post").findAny().isEmpty()
         && entries.stream().noneMatch(one -> one.stage() == LedgerEntry.Stage.FAILED);
@@ -86,7 +85,7 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
                 && announced(sent::meta).keySet().containsAll(subjects));
   }
 
-  /** Whether an instance has received a call of this round. */
+  /** Whether an instance has received a notification or operation of this notification round. */
   boolean hasReached(Place place) {
     return entries.stream().anyMatch(one -> Place.of(one).equals(place));
   }

@@ -59,7 +59,7 @@ final class NotificationRounds {
             .toList());
   }
 
-  /** As in Pacemaker, instances are also notified after an operation whose agent has failed. */
+  /** Whether a role change has failed on an online node. As in Pacemaker, it is still notified. */
   private boolean hasFailed(LedgerEntry intent) {
     Node node = cluster.node(intent.call().node().value());
     return intent.stage() == LedgerEntry.Stage.FAILED
@@ -69,8 +69,8 @@ final class NotificationRounds {
   }
 
   /**
-   * The instances, with their ids, that a fencing has demoted or stopped without a notification so
-   * far. Their histories are erased, but this plan announces them as if it fenced them itself.
+   * The instances, with their ids, that a fencing has demoted or stopped, and that no notification
+   * has reported yet. This plan reports them, although the fencing has erased their histories.
    */
   Map<Place, String> fenced(Resource clone, Task task) {
     Map<Place, String> fenced = new LinkedHashMap<>();
@@ -95,7 +95,7 @@ final class NotificationRounds {
     return fenced;
   }
 
-  /** Like {@code fenced}, plus those that an unfinished notification round has announced. */
+  /** Like {@code fenced}, plus the lost instances that an open notification round has listed. */
   Map<Place, String> fencedOrAnnounced(Resource clone, Task task) {
     NotificationRound round = of(clone, task);
     Map<Place, String> all = fenced(clone, task);
@@ -125,7 +125,7 @@ final class NotificationRounds {
             .anyMatch(one -> one.is("lrm_resource") && one.id().equals(place.name()));
   }
 
-  /** Whether an instance is lost: it is not active, and no probe follows as after a clean-up. */
+  /** Whether an instance is lost: it is not active, and no probe for it can run on its node. */
   boolean isGone(Place place) {
     Node node = cluster.node(place.node());
     return node == null

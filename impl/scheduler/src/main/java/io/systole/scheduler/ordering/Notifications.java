@@ -27,8 +27,8 @@ final class Notifications {
   private final OperationMeta metas;
 
   /**
-   * In Pacemaker's graph, a cloned group with a member that cannot run is not notified after its
-   * operations. In a live plan each operation stands between the notifications of its task.
+   * Whether this is a live plan, in which each operation runs between its notifications. Pacemaker
+   * omits the post-notifications of a cloned group that has a member that cannot run.
    */
   private final boolean live;
 
@@ -181,7 +181,7 @@ final class Notifications {
     notify(resource, node, round, false);
   }
 
-  /** An instance whose stop is blocked goes on running, wherever the plan has assigned it. */
+  /** Whether an instance's stop is blocked, so that it keeps running on its current node. */
   private boolean isStuck(Resource instance) {
     Action stop = graph.first(instance, Task.STOP, null);
     return stop != null

@@ -100,12 +100,12 @@ public final class OrderedActions {
     return inputs;
   }
 
-  /** The claims that no action ends or confirms. The plan must be redone with them as active. */
+  /** The claims that no action resolves. Plan again with their resources counted as active. */
   public List<OpenClaims.Open> unsettledClaims() {
     return unsettled;
   }
 
-  /** Whether the plan reconnects each guest that it has not fenced for a stopped connection. */
+  /** Whether the plan reconnects each guest that it has spared from fencing. */
   public boolean reconnectsGuests() {
     return Reconnections.areComplete(this);
   }

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the start of a lost resource wait for the stops of its dependents. Normally its own stop
- * waits for them, but a lost resource has no stop. If it started first, a later plan would find it
- * running, and would not restart the dependents.
+ * Makes the start of a lost resource wait for the stops of its dependents. Normally the resource's
+ * stop waits for those stops, but a lost resource has no stop. If the resource started first, a
+ * later plan would find it running, and would not restart the dependents.
  */
 record OwedRestarts(LiveActions agenda) {
 
@@ -48,8 +48,9 @@ record OwedRestarts(LiveActions agenda) {
   }
 
   /**
-   * Makes a dependent's start or promotion wait directly for a clone's stops. Normally it waits
-   * through the clone's start, but a later plan has none if the starts were migrations or blocked.
+   * Makes a dependent's start or promotion wait directly for a clone's stops. Normally the clone's
+   * start links the two, but a later plan lacks that start if the instances migrated or are
+   * blocked.
    */
   private void followStopsOfClone(Resource clone, Resource then, Task task) {
     if (clone.isClone()
@@ -60,7 +61,7 @@ record OwedRestarts(LiveActions agenda) {
     }
   }
 
-  /** Restarts a dependent only after the stop of the clone instance that it has stopped for. */
+  /** Starts a dependent again only after the clone that it depends on has done its stops. */
   private void keepOrderOfStops(Resource dependent, Resource base) {
     if (base.isClone() && agenda.duties().stops(base) && agenda.duties().stops(dependent)) {
       hold(
@@ -83,7 +84,7 @@ record OwedRestarts(LiveActions agenda) {
     return task == Task.START || task == Task.PROMOTE;
   }
 
-  /** Whether a resource has the task's role. Its own stop then waits for its dependents' stops. */
+  /** Whether a resource already has the role that the task (start or promotion) gives. */
   private static boolean hasRole(Resource resource, Task task) {
     if (task == Task.PROMOTE) {
       return resource.primitives().anyMatch(one -> one.status().role() == Role.PROMOTED);

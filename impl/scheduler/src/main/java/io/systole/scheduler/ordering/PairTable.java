@@ -46,10 +46,9 @@ final class PairTable {
     return free;
   }
 
-  /** The slot that holds a pair, or the free slot for it. */
   private static int place(long[] table, long pair) {
     int mask = table.length - 1;
-    // Fibonacci hashing: numbers of neighbours are spread over the whole table.
+    // Fibonacci hashing spreads consecutive indices over the whole table.
     int place = (int) ((pair * 0x9E3779B97F4A7C15L) >>> 32) & mask;
     while (table[place] != pair && table[place] != FREE) {
       place = (place + 1) & mask;

@@ -88,7 +88,10 @@ final class ProbeLinks {
 
   // Actions that wait for a stop
 
-  /** Whether a container stops after its content. The content's probe must not delay that. */
+  /**
+   * Whether {@code then} is the stop of the container in which {@code first} runs. The probe of
+   * {@code first} must not delay that stop.
+   */
   private static boolean endsWithContainer(
       Ordering ordering, Resource first, @Nullable Resource then) {
     return then != null && first.container() == then && ordering.then().task() == Task.STOP;

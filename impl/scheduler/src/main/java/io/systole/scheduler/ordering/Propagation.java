@@ -111,7 +111,7 @@ final class Propagation {
     }
   }
 
-  /** Queues a clone's followers: an instance may change the clone's flags for just one node. */
+  /** Queues the actions after a clone's action, whose flags may have changed for one node only. */
   private void enqueueBeyondClone(Action part, Action end) {
     Resource instance = part.resource();
     Resource clone = end.resource();
@@ -123,7 +123,10 @@ final class Propagation {
     }
   }
 
-  /** Whether to look past a member's group, whose flags may have taken the change already. */
+  /**
+   * Whether a member's change is passed to its clone directly, as in a live plan. The flags of the
+   * member's group may already include the change, and would then pass nothing on.
+   */
   private boolean isLiveMember(Resource part) {
     return part.isPrimitive() && graph.actions.cluster().isForLivePlan();
   }
@@ -138,7 +141,7 @@ final class Propagation {
     for (int i = known - 1; i >= 0; i--) {
       runnableBefore += follow(graph.before(then).get(i), runnableBefore);
     }
-    // Also follow the new links: a link from a collective's start is replaced by one from its end.
+    // Also follow the links that were just added to replace links from a collective's start.
     for (int i = known; i < graph.before(then).size(); i++) {
       runnableBefore += follow(graph.before(then).get(i), runnableBefore);
     }
@@ -159,7 +162,7 @@ final class Propagation {
     visitAfter(then);
   }
 
-  /** Follows one link. Returns 1 if it counts towards the {@code neededBefore} of its end. */
+  /** Follows a link. Returns 1 if its first action counts towards {@code neededBefore}. */
   private int follow(Link link, int runnableBefore) {
     if (link.flags == 0) {
       return 0;
@@ -390,7 +393,7 @@ final class Propagation {
     }
   }
 
-  /** Propagates a part's change at once, so a restart is known before the next part's turn. */
+  /** Propagates a part's change at once, so that the next part sees a restart of this part. */
   private void partChanged(Action part, int was) {
     blockIfLost(part, was);
     Resource resource = part.resource();

@@ -35,7 +35,7 @@ record Reconnections(LiveActions agenda) {
         });
   }
 
-  /** Whether a machine that works is disabled, or moves without a migration. */
+  /** Whether the plan stops a healthy machine, and neither migrates nor restarts it in place. */
   private static boolean stopsForGood(OrderedActions plan, Resource machine) {
     return plan.isPlanned(machine, Task.STOP)
         && !plan.isPlanned(machine, Task.MIGRATE_TO)
@@ -49,7 +49,7 @@ record Reconnections(LiveActions agenda) {
         && plan.actions().assignment().node(machine) == machine.status().onlyRunning();
   }
 
-  /** Probes a guest before its machine restarts: a new connection has erased its history. */
+  /** Probes a guest, whose history a new connection has erased, before its machine restarts. */
   void probeBeforeRestarts() {
     for (Node guest : agenda.cluster.nodes()) {
       if (guest.machine().filter(one -> restartsInPlace(agenda.ordered, one)).isPresent()
@@ -105,7 +105,7 @@ record Reconnections(LiveActions agenda) {
         }
         agenda.hold(starts, Stream.of(notify));
         if (early) {
-          // Plan again after the connection has migrated, to route this through the new host.
+          // Plan again after the connection has migrated, to notify through the new host.
           agenda
               .of(connection)
               .filter(one -> one.is(Task.MIGRATE_FROM))
@@ -117,7 +117,7 @@ record Reconnections(LiveActions agenda) {
 
   /**
    * Connects a guest before its machine stops, and makes the DC plan again. The guest's resources
-   * must stop before the machine, but the plan would connect only after the restart, or never.
+   * need the connection to stop. Otherwise the plan would connect only after the restart, or never.
    */
   void connectBeforeStops() {
     for (Node guest :
@@ -133,7 +133,7 @@ record Reconnections(LiveActions agenda) {
     }
   }
 
-  /** Whether a disconnected guest has a claim of a deleted resource that has no history. */
+  /** Whether a disconnected guest has a claim for a resource that this plan does not know. */
   private boolean hasOnlyClaims(Node guest) {
     return guest
             .machine()

@@ -16,17 +16,15 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Makes the restarts and notifications in a family wait for the probes that follow a refresh. Until
- * its probe, a resource counts as stopped although it has a claim, so these actions may turn out to
- * be needless. Actions that an urgent stop needs do not wait.
+ * Makes the restarts and notifications in a family wait for the probes that follow a refresh. A
+ * resource with a claim counts as stopped until its probe, so the restarts may turn out to be
+ * needless. An urgent stop, and the actions that it needs, do not wait.
  */
 record RefreshedFamilies(LiveActions agenda) {
   private static final ImmutableSet<Task> DISTURBING =
       ImmutableSet.of(Task.STOP, Task.DEMOTE, Task.MIGRATE_TO, Task.NOTIFY);
 
-  /**
-   * @param probes the probes that confirm claims, by the resource or connection concerned
-   */
+  /** @param probes the probes that confirm claims, by the claimed resource or its connection */
   void hold(SetMultimap<Resource, Action> probes) {
     if (probes.isEmpty()) {
       return;

@@ -64,12 +64,11 @@ final class RelationApplier {
     };
   }
 
-  /** Whether stop and start are of one resource, which is managed. */
   private boolean managedHere(@Nullable Resource stopped, @Nullable Resource started) {
     return started != null && graph.actions.assignment().managed(started) && stopped == started;
   }
 
-  /** Whether the resource already has the state to which {@code then} would bring it. */
+  /** Whether {@code then} starts a resource that runs already, or stops a stopped resource. */
   private boolean settled(Resource resource, Action then) {
     Role role = graph.greatestRole(resource);
     if (then.is(Task.STOP) && role == Role.STOPPED) {

@@ -3,8 +3,9 @@ package io.systole.scheduler.ordering;
 import io.systole.scheduler.preferences.Relation;
 
 /**
- * Applies a relation to the flags of two plain actions: a pure function, the same as {@code
- * spec/alloy/ordering.als}, which shows when the order of application matters.
+ * Applies one relation to the flags of two actions, as a pure function. The Alloy model {@code
+ * spec/alloy/ordering.als} has the same function, and shows when the order of the relations
+ * matters.
  */
 public final class RelationRule {
 
@@ -23,7 +24,7 @@ public final class RelationRule {
   /** The flags of two actions, as {@link Flags} has them. */
   public record Pair(int first, int then) {}
 
-  /** The flags of two actions, including those that a collective takes from its members. */
+  /** The effective flags of two actions: a collective's flags depend on its members' flags. */
   public record Worth(int first, int then) {}
 
   /**
@@ -51,8 +52,8 @@ public final class RelationRule {
         }
       }
       case THEN_IMPLIES_FIRST -> {
-        // This takes effect only for a collective whose parts are required. A primitive's action
-        // becomes required through its restart instead.
+        // Here only a collective's action becomes required, if the actions of its parts are. A
+        // primitive's action becomes required through INTERMEDIATE_STOP instead.
         if (needed(worth.then) && needed(worth.first)) {
           needFirst();
         }
@@ -96,7 +97,7 @@ public final class RelationRule {
           MIN_RUNNABLE,
           SERIALIZE,
           AWAITED -> {
-        // These are conditions of an ordering, or are handled where links are followed.
+        // These relations change no flags here: other classes evaluate them.
       }
     }
   }
@@ -108,7 +109,10 @@ public final class RelationRule {
     }
   }
 
-  /** A required start requires the stop before it. An unrunnable start leaves only the stop. */
+  /**
+   * Handles a restart. If the start is required, so is the stop. If the start is unrunnable, the
+   * resource only stops.
+   */
   private void restart() {
     boolean impossible = !has(then, Flags.RUNNABLE) && facts.managed;
     boolean needed = needed(then);

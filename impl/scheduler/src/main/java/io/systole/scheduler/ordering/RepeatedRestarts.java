@@ -14,14 +14,14 @@ import java.util.Set;
 
 /**
  * Keeps the later plans of a recovery from restarting a resource that the recovery has started
- * already. Only a new cause in the resource's family may restart it.
+ * already, unless the resource's family needs a step that the recovery did not plan.
  *
  * <p>Spec: {@code Owed} of Duties.
  */
 final class RepeatedRestarts {
   private RepeatedRestarts() {}
 
-  /** The optional stops and starts of resources that an unfinished recovery has started. */
+  /** The optional stops and starts of each resource that a begun recovery has already started. */
   static List<Action> of(Actions actions) {
     Duties duties = actions.preferences().duties();
     return actions.table().all().stream()
@@ -31,7 +31,7 @@ final class RepeatedRestarts {
         .toList();
   }
 
-  /** The restarts with no new cause in their family. {@code ordered} is a plan without them. */
+  /** The restarts whose family has no new step in {@code ordered}, a plan without restarts. */
   static List<Action> withoutCause(List<Action> restarts, OrderedActions ordered) {
     Duties duties = ordered.actions().preferences().duties();
     Set<Resource> renewed =
@@ -64,9 +64,9 @@ final class RepeatedRestarts {
   }
 
   /**
-   * Whether the recovery has started a dependent of {@code base} before {@code base} itself. That
-   * happens if {@code base} was lost again, or if a guest was connected before its machine's
-   * restart.
+   * Whether the recovery has started a dependent of {@code base} before {@code base} itself. This
+   * happens if {@code base} was lost again, or if a guest was connected before its machine
+   * restarted.
    */
   private static boolean isOvertaken(Resource base, Node node, Actions actions) {
     Duties duties = actions.preferences().duties();

@@ -34,7 +34,7 @@ record Replans(LiveActions agenda) {
     }
   }
 
-  /** With {@code stop_only}, a resource starts only in the plan after the stops of all copies. */
+  /** Whether this stops a copy under {@code stop_only}. Only the next plan starts the resource. */
   private boolean leavesNoCopy(Action action) {
     Resource resource = action.resource();
     return resource != null
@@ -43,13 +43,13 @@ record Replans(LiveActions agenda) {
         && resource.status().running().size() > 1;
   }
 
-  /** Whether a stop lets a failure expire, which may allow a node or a connection again. */
+  /** Whether a stop lets a failure expire, which may end a ban or allow a new connection. */
   private boolean endsFailure(Action action) {
     return agenda.isOrder(action, Task.STOP)
         && requireNonNull(action.resource()).status().expiresAfterRecovery();
   }
 
-  /** Whether a probe may find that the unmanaged resource that holds a machine is gone. */
+  /** Whether this probes a guest whose machine is kept running for an unmanaged resource. */
   private boolean mayEndHold(Action action) {
     return action.isProbe()
         && agenda.isOrder(action)
@@ -59,20 +59,20 @@ record Replans(LiveActions agenda) {
             .isPresent();
   }
 
-  /** Whether a connection's node has not answered. It is used only after a successful start. */
+  /** Whether this connection's remote node stays unused until the connection has started. */
   private boolean isOfSilentNode(String resource) {
     Node node = agenda.cluster.node(resource);
     return node != null && node.isSilent();
   }
 
-  /** Whether a guest has fail counts. Its fencing erases them, so it may be chosen again. */
+  /** Whether a guest has fail counts. Its fencing erases them, which may end bans there. */
   private boolean hasFailures(Node guest) {
     return agenda.cluster.failCounts().anyOn(guest);
   }
 
   /**
-   * Whether the node runs a resource that the plan cannot stop. After the node's fencing, that
-   * resource blocks nothing more, so a new plan is needed.
+   * Whether the node runs a resource that the plan cannot stop. Once the node is fenced, the
+   * resource no longer blocks other actions, so a new plan is needed.
    */
   private boolean abandons(Node node) {
     return node.running().stream()

@@ -15,12 +15,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * If the start of A restarts B, the stop of B waits for the probes of A, since they may show that A
- * needs no start.
+ * Makes a stop wait for the probes that may make it needless. If the start of A restarts B, the
+ * stop of B waits for the probes of A, since A may turn out to be running already.
  *
- * <p>The paths from probes are recorded before the propagation, which changes links. They are
- * walked afterwards, and only towards stops that will happen. So a long chain without stops costs
- * nothing.
+ * <p>The paths from the probes are recorded before the propagation, which changes links. Afterwards
+ * only the paths to required stops are followed, so a long chain without stops costs nothing.
  */
 final class RestartsAfterProbes {
   private static final int ORDERED = Ordering.bits(Relation.ORDERED);
@@ -46,7 +45,7 @@ final class RestartsAfterProbes {
     }
   }
 
-  /** A link on a path. Without {@code implies}, it leads from a collective to its part. */
+  /** A link on a path: {@code FIRST_IMPLIES_THEN}, or else from a collective to its part. */
   private record Step(Waypoint to, boolean implies) {}
 
   RestartsAfterProbes(ActionGraph graph) {
@@ -161,7 +160,7 @@ final class RestartsAfterProbes {
     return found;
   }
 
-  /** Whether a start of the probed resource can restart this part of another collective. */
+  /** Whether the probed resource's start can restart {@code part}, which has another parent. */
   private boolean concerns(Resource probed, @Nullable Resource part) {
     Resource whole = part == null ? null : part.parent();
     if (part == null || whole == null || probed.parent() == whole) {

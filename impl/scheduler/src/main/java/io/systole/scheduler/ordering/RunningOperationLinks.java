@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Links the running operations into a plan. The earlier phases treat such an operation as done, so
- * this class makes the actions that are ordered after the operation wait for its end.
+ * Makes planned actions wait for the running operations that they are ordered after. The earlier
+ * phases cannot add these waits, because they treat a running operation as done.
  */
 final class RunningOperationLinks {
   private static final ImmutableSet<Task> LEAVING =
@@ -31,7 +31,6 @@ final class RunningOperationLinks {
 
   private final LiveActions agenda;
 
-  /** The orderings, by the resource or pseudo-action that comes first. */
   private final Supplier<ListMultimap<Object, Ordering>> orderings = Suppliers.memoize(this::index);
 
   private final ListMultimap<Node, Begun> stops =
@@ -78,8 +77,8 @@ final class RunningOperationLinks {
   }
 
   /**
-   * Makes actions wait for a migration as they would for the start or stop that it replaces. This
-   * includes the actions behind dependents that have migrated too.
+   * Makes actions wait for a migration as they would wait for the resource's start or stop. If a
+   * dependent has migrated too, the actions that follow the dependent's start wait as well.
    */
   void addMigrated(Begun begun) {
     Iterable<Resource> firsts =
@@ -97,7 +96,7 @@ final class RunningOperationLinks {
     besideOrders(begun);
   }
 
-  /** The dependents that may have migrated too, so the plan has no start of theirs to wait for. */
+  /** The dependents that may have migrated too, and so have no planned start. */
   private List<Resource> migratingAfter(Resource first) {
     return after(first).stream()
         .filter(ordering -> ordering.first().task() == Task.START)
@@ -139,7 +138,7 @@ final class RunningOperationLinks {
     new UsedCapacity(agenda).hold(stops);
     for (Action action : agenda.all(one -> ofAccess.containsKey(one.node()))) {
       Node node = requireNonNull(action.node());
-      // A device fences a remote node, so that fencing need not wait for the node's connection.
+      // A remote node's fencing uses a fence device, so it does not wait for the connection.
       if (node.isGuest() || !action.is(Task.FENCE)) {
         agenda.hold(ofAccess.get(node), Stream.of(action));
       }
@@ -221,7 +220,7 @@ final class RunningOperationLinks {
         && !Ordering.has(ordering.flags(), Relation.SERIALIZE)) {
       return true;
     }
-    // A negative colocation of a collective applies on all nodes: its pseudo-actions have none.
+    // A collective's pseudo-actions have no node, so its negative colocation applies everywhere.
     boolean ofPrimitives =
         (first == null || first.isPrimitive()) && (then == null || then.isPrimitive());
     return Ordering.has(ordering.flags(), Relation.IF_ON_SAME_NODE)
@@ -238,7 +237,6 @@ final class RunningOperationLinks {
         .flatMap(agenda::within);
   }
 
-  /** The orderings in which a resource comes first. */
   List<Ordering> after(Resource first) {
     return orderings.get().get(first);
   }
@@ -290,7 +288,7 @@ final class RunningOperationLinks {
     }
   }
 
-  /** Anonymous instances are renumbered between plans, so all instances wait for the operation. */
+  /** Makes all instances of an ordered clone wait, as their numbers may change between plans. */
   private void inOrderedClone(Begun begun) {
     Resource clone = begun.resource.top();
     if (clone.isClone() && clone.ordered() && changesRole(begun.task)) {

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the instances whose promotion, demotion or stop is blocked, so that they get the monitors
- * of the role that they keep. Pacemaker plans only the monitors of the wanted role, and none runs.
+ * Finds the instances whose promotion, demotion or stop is blocked, so that they are monitored in
+ * the role that they keep. Pacemaker plans only the wanted role's monitors, which cannot run.
  */
 final class StuckRoles {
   private StuckRoles() {}

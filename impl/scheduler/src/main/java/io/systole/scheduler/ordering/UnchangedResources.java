@@ -12,12 +12,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Omits the orderings among unchanged resources, which after a single failure are the majority.
+ * Omits the orderings among unchanged resources. After a single failure, that is most orderings.
  *
  * <p>A relation changes an action only because another action is required or unrunnable ({@link
- * RelationRule}). So resources are unchanged if all their actions are optional and runnable, no
- * ordering names an action that they lack, and no ordering or colocation ties them to a changing
- * resource. The graph is the same with and without their orderings.
+ * RelationRule}). So a resource is unchanged if all its actions are optional and runnable, no
+ * ordering names an action that it lacks, and no ordering or colocation ties it to a changing
+ * resource. Omitting these orderings does not change the graph.
  */
 final class UnchangedResources {
 
@@ -26,7 +26,7 @@ final class UnchangedResources {
   /** A union-find forest of the resources that are tied together: the parent of each index. */
   private final int[] ties;
 
-  /** An index that no resource has. The resources that are tied to it may change. */
+  /** An extra index in {@code ties}. Each resource that may change is tied to this index. */
   private final int unrest;
 
   private UnchangedResources(Actions actions) {
@@ -63,16 +63,17 @@ final class UnchangedResources {
     for (Colocation colocation : actions.preferences().dependents(resource)) {
       tie(colocation.dependent().index(), resource.index());
     }
-    // A notifying clone counts as changing in a live plan: it may have to announce an earlier
-    // fencing, for which this plan has no action.
+    // In a live plan, a clone with notifications always counts as changing. Its instances may have
+    // to be notified of a fencing that an earlier plan has done.
     if (!startsAndStops(resource) || (resource.notifies() && actions.cluster().isForLivePlan())) {
       tie(resource.index(), unrest);
     }
   }
 
   /**
-   * Whether a resource and its parts have the actions that its orderings name. Promotable clones
-   * fail this test: most instances have no promotion, which makes the clone's promotion unrunnable.
+   * Whether a resource and its parts have every action that their orderings name. False for a
+   * promotable clone: most instances have no promotion, which makes the clone's promotion
+   * unrunnable.
    */
   private boolean startsAndStops(Resource resource) {
     return switch (resource.kind()) {
@@ -101,7 +102,7 @@ final class UnchangedResources {
     return first;
   }
 
-  /** Whether an ordering can have an effect even if all actions are optional and runnable. */
+  /** Whether an ordering can change flags even if all actions are optional and runnable. */
   private static boolean actsByItself(Ordering ordering) {
     Resource first = ordering.first().resource();
     Resource then = ordering.then().resource();
@@ -113,7 +114,7 @@ final class UnchangedResources {
     return pairs || !isThere(ordering.first(), first);
   }
 
-  /** Whether an ordering's end is sure to have an action. A missing one counts as unrunnable. */
+  /** Whether an ordering's end surely has an action. A missing action counts as unrunnable. */
   private static boolean isThere(Ordering.End end, Resource resource) {
     return switch (end.task()) {
       case START, STOP -> true;
@@ -132,7 +133,7 @@ final class UnchangedResources {
     return resource == null ? unrest : resource.index();
   }
 
-  /** The greater index becomes the root, so {@code unrest} is always a root. */
+  /** Merges two trees. The greater index becomes the root, so {@code unrest} stays a root. */
   private void tie(int one, int other) {
     int a = root(one);
     int b = root(other);

@@ -18,9 +18,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The remote nodes whose claims are unknown until they are connected again. The ledger delays the
- * activations of resources that such a node may hold. So a plan has to connect to the node, or to
- * fence it.
+ * The remote nodes whose claims are unknown until they are connected again. The ledger refuses to
+ * activate a resource that may run on one of these nodes, so a plan has to connect or fence them.
  */
 final class UnconnectedNodes {
 
@@ -28,7 +27,7 @@ final class UnconnectedNodes {
   private final List<Node> nodes;
   private final Allowances allowed;
 
-  /** The given nodes belong to the present cluster state, not to the projected state. */
+  /** @param nodes nodes of the present cluster state, not of the projected state */
   UnconnectedNodes(LiveActions agenda, List<Node> nodes) {
     ClusterState present = agenda.underWay.present();
     this.agenda = agenda;
@@ -40,8 +39,8 @@ final class UnconnectedNodes {
   }
 
   /**
-   * The claims to assume on the nodes that this plan neither connects nor fences: one for each
-   * activation that waits for such a node. The resource then counts as active there.
+   * The claims to assume on each node that this plan neither connects nor fences. Each resource
+   * whose activation waits for that node then counts as active there.
    */
   Stream<OpenClaims.Open> beyondReach() {
     return nodes.stream()
@@ -75,8 +74,8 @@ final class UnconnectedNodes {
   }
 
   /**
-   * Whether a node's unknown claims get resolved: it is connected, its machine is not running, or
-   * the plan connects, stops or fences it without waiting for an activation that the node delays.
+   * Whether a node's claims will become known. True if the node is connected or its machine is not
+   * running. Also true if the plan connects, stops or fences the node, without a cycle of waits.
    */
   private boolean isSettled(Node node) {
     List<Action> answer = answer(node);
@@ -87,8 +86,8 @@ final class UnconnectedNodes {
   }
 
   /**
-   * The actions that resolve a node's unknown claims: its fencing, its machine's stop or probes, or
-   * the start of its connection. The DC plans again when the node has connected.
+   * The actions that reveal or end a node's claims: the node's fencing, the stop or probes of its
+   * machine, or the start of its connection. The DC plans again when the node has connected.
    */
   private List<Action> answer(Node unheard) {
     Node node = requireNonNull(agenda.cluster.node(unheard.name()));

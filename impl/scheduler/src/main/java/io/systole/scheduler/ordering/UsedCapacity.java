@@ -15,9 +15,10 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Makes arriving resources wait for capacity that may still be in use. The assignment treats a
- * resource's capacity on a node as free while its stop runs there, or before its probe there. If
- * the node has no room for both resources, the arriving one waits for that stop or probe.
+ * Makes a start or migration wait for capacity that may still be in use. The assignment counts a
+ * resource's capacity on a node as free even if the resource is still stopping there, or has not
+ * been probed there. If the node has no room for both, the arriving resource waits for that stop or
+ * probe.
  */
 record UsedCapacity(LiveActions agenda) {
 

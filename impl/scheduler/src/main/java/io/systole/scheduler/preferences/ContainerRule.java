@@ -50,7 +50,6 @@ final class ContainerRule {
     }
   }
 
-  /** The connection resource of a container that is a node; else null. */
   private static @Nullable Resource connection(Resource container) {
     if (container.isConnection()) {
       return container;
@@ -78,8 +77,8 @@ final class ContainerRule {
   }
 
   /**
-   * The score of the colocation with the container. It is optional for a bundle's connection: if
-   * the container runs on a remote node, the connection runs on that remote node's host instead.
+   * The score of the colocation with the container. It is finite for a bundle's connection, because
+   * the container may be on a remote node, and the connection must then run on that node's host.
    */
   private static int score(Resource resource) {
     return resource.maybeNested() ? NESTED : Score.INFINITY;

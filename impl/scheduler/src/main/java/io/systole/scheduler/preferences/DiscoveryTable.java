@@ -12,7 +12,6 @@ public final class DiscoveryTable {
 
   private final Map<Resource, Map<Node, Discovery>> modes = new LinkedHashMap<>();
 
-  /** Marks the resources with exclusive discovery, by the resource's index. */
   private final BitSet exclusive = new BitSet();
 
   DiscoveryTable() {}

@@ -58,7 +58,6 @@ public final class Duties {
   private final Set<String> cleanups = new LinkedHashSet<>();
   private final Map<String, Integer> places = new LinkedHashMap<>();
 
-  /** A duty with its resource and node resolved. */
   public record Step(Resource resource, Duty.Kind task, Node node) {}
 
   private Duties() {}
@@ -85,7 +84,7 @@ public final class Duties {
     return duties;
   }
 
-  /** The stored duties, plus the nodes and roles that {@code aim} sets for its resources. */
+  /** The stored duties, plus the goal nodes and roles from {@code aim}. */
   static Duties towards(ClusterState cluster, Preferences preferences, PlacementGoal aim) {
     Duties duties = of(cluster, preferences);
     duties.aim(
@@ -99,7 +98,7 @@ public final class Duties {
     return duties;
   }
 
-  /** The names of all resources in the families of these steps, if a family has no duties. */
+  /** The names of the resources that share a family with any of the steps, and have no duties. */
   public Set<String> unbound(ClusterState cluster, Preferences preferences, List<Duty> steps) {
     return Families.of(cluster, preferences, steps).stream()
         .flatMap(family -> family.members().stream())
@@ -108,7 +107,7 @@ public final class Duties {
         .collect(toImmutableSet());
   }
 
-  /** All duties in the status of a live plan, also those that are done or pointless. */
+  /** All duties in the status, even done or outdated duties. Empty unless the plan is live. */
   public static ImmutableList<Duty> stored(ClusterState cluster) {
     return cluster
         .cib()
@@ -125,8 +124,8 @@ public final class Duties {
   }
 
   /**
-   * The duties to store for the steps of a plan. If all steps of a family are stored as duties
-   * already, those duties are kept. So a new plan without a new cause changes nothing in the CIB.
+   * The duties to store for the steps of a plan. A family keeps its stored duties if they include
+   * all its steps, so that a plan with no new steps changes nothing in the CIB.
    */
   public List<Duty> restated(ClusterState cluster, Preferences preferences, List<Duty> steps) {
     if (steps.isEmpty()) {
@@ -175,14 +174,14 @@ public final class Duties {
     return !open.isEmpty();
   }
 
-  /** The {@link #family families} whose owed starts and promotions are all in {@code planned}. */
+  /** The {@link #family families} for which {@code planned} has each owed start and promotion. */
   public Set<Resource> servedBy(RecoveryOutcome planned) {
     return open.keySet().stream()
         .filter(family -> open.get(family).stream().allMatch(planned::includes))
         .collect(toImmutableSet());
   }
 
-  /** The state of a primitive's family after its duties. */
+  /** The nodes and roles that the primitive's family will have when its duties are done. */
   public RecoveryOutcome outcome(Resource primitive) {
     return requireNonNull(outcomes.get(primitive));
   }
@@ -200,8 +199,8 @@ public final class Duties {
   }
 
   /**
-   * The open duties that the histories do not call for, such as the stop of a resource that already
-   * looks stopped.
+   * The open duties that no history calls for, such as the stop of a resource that already looks
+   * stopped.
    */
   public List<Step> unshown() {
     return unshown;
@@ -212,12 +211,12 @@ public final class Duties {
     return families.containsKey(resource);
   }
 
-  /** The member that represents the family of a resource. */
+  /** The representative of the resource's family; the resource itself if it has no duties. */
   public Resource family(Resource resource) {
     return families.getOrDefault(resource, resource);
   }
 
-  /** Whether a still unfinished recovery has started the primitive on its current node. */
+  /** Whether a recovery that is still under way has started the primitive on its current node. */
   public boolean hasStarted(Resource primitive) {
     Node node = primitive.status().onlyRunning();
     return node != null
@@ -269,7 +268,7 @@ public final class Duties {
         && goal(primitive).equals(Optional.of(node));
   }
 
-  /** Whether a primitive or instance is owed a start or a promotion. */
+  /** Whether a recovery still has to start or to promote this primitive or instance. */
   public boolean isOwedMore(Resource resource) {
     return families.containsKey(resource)
         && goal(resource)
@@ -301,7 +300,7 @@ public final class Duties {
     return goals.containsKey(resource) && goal(resource).isEmpty();
   }
 
-  /** Whether an instance has been chosen for the promoted role on a node. */
+  /** Whether a recovery or placement goal gives the instance the promoted role on the node. */
   public boolean promotes(Resource instance, Node node) {
     return instance
         .primitives()
@@ -319,7 +318,7 @@ public final class Duties {
     return primitive.status().lastCall(node).map(HistoryEntry::call).orElse("");
   }
 
-  /** The primitive's last call on the node, unless that call is older than the duty. */
+  /** The primitive's last call on the node; empty if no call has followed the duty's plan. */
   private static Optional<HistoryEntry> since(Duty duty, Resource primitive, Node node) {
     return primitive.status().lastCall(node).filter(call -> !call.call().equals(duty.lastCall()));
   }
@@ -372,8 +371,8 @@ public final class Duties {
   }
 
   /**
-   * Whether a duty still has to be done. A duty records the last call at the time of its plan. A
-   * newer call shows that the instance has been restarted or promoted again since.
+   * Whether a duty still has to be done. A duty records the instance's last call at the time of
+   * planning, so a different last call shows that the instance was restarted or promoted since.
    *
    * @param owner the instance that has the history on the duty's node
    */
@@ -429,8 +428,8 @@ public final class Duties {
   }
 
   /**
-   * Distributes a clone's goal nodes among its instances. An instance keeps its current node if
-   * that is a goal. Of the other instances, those that migrate choose first.
+   * Distributes a clone's goal nodes among its instances. An instance that runs on a goal node
+   * keeps that node. The migrating instances choose next, and then the others.
    */
   private void share(Collection<Resource> instances, List<Node> nodes, RecoveryOutcome outcome) {
     List<Node> free = new ArrayList<>(nodes);
@@ -458,8 +457,8 @@ public final class Duties {
       instance.primitives().forEach(one -> sendTo(one, next, outcome));
       sendTo(instance, next, outcome);
       if (next.isEmpty() && (stops(instance) || !bind(instance))) {
-        // No node is left for this instance. Keep it stopped, or it would take the node of an
-        // instance that the recovery or a placement goal stops.
+        // No goal node is left for this instance. Keep it stopped, or it would replace an instance
+        // that the recovery or a placement goal stops.
         instance.primitives().forEach(one -> goals.put(one, next));
       }
     }
@@ -469,7 +468,7 @@ public final class Duties {
     return running(instance).anyMatch(node -> binds(instance, Duty.Kind.MIGRATE, node));
   }
 
-  /** Records a goal. An inactive resource without duties is left to the assignment. */
+  /** Records a resource's goal node. An inactive resource without duties gets no goal. */
   private void sendTo(Resource resource, Optional<Node> node, RecoveryOutcome outcome) {
     Optional<Node> goal =
         node.filter(one -> resource.primitives().anyMatch(part -> outcome.isActive(part, one)));
@@ -480,7 +479,7 @@ public final class Duties {
     }
   }
 
-  /** A resource's goal nodes, sorted like its owed starts: an ordered clone needs that order. */
+  /** A resource's goal nodes in the order of its owed starts, as an ordered clone needs. */
   private List<Node> nodes(ClusterState cluster, Resource resource, RecoveryOutcome outcome) {
     List<String> names = resource.primitives().map(Resource::nameOnNodes).distinct().toList();
     return Stream.concat(

@@ -27,15 +27,15 @@ import java.util.stream.Stream;
 
 /**
  * Finds the instances with {@code hold-failed-primary} that have failed in the promoted role. A
- * fencing erases that role from the history. So each promoted instance with this option has a
- * stored duty to resign, that is, to give up the role in an orderly way. An instance that ends
- * while it has this duty has failed.
+ * fencing erases the history that shows this role. So each promoted instance with the option has a
+ * stored duty to resign, that is, to be demoted in an orderly way. An instance has failed if it
+ * disappears while that duty is stored.
  *
  * <p>Spec: {@code Plan} of Holds.
  */
 public final class FailedPrimaries {
 
-  /** Stored in place of a duty's last call while the instance has yet to be promoted. */
+  /** The {@code lastCall} of a duty to resign while the instance's promotion is only planned. */
   private static final String PLANNED = "planned";
 
   private final ClusterState cluster;
@@ -47,7 +47,7 @@ public final class FailedPrimaries {
     this.configuration = cluster.cib().child("configuration").orElse(Element.of("configuration"));
   }
 
-  /** The duties to resign, which name primitives, and the duties to hold, which name clones. */
+  /** The {@code RESIGN} duties of promoted instances, and the {@code HOLD} duties of clones. */
   static List<Duty> duties(ClusterState cluster) {
     FailedPrimaries found = new FailedPrimaries(cluster);
     if (cluster.isForLivePlan()) {
@@ -61,14 +61,14 @@ public final class FailedPrimaries {
     return List.copyOf(found.owed.values());
   }
 
-  /** The duty to resign that begins with a planned promotion. */
+  /** The duty to resign for a planned promotion; empty without {@code hold-failed-primary}. */
   public static Optional<Duty> ofPromotion(Resource instance, Node node) {
     return Optional.of(instance)
         .filter(one -> applies(one) && NodeName.isValid(node.name()))
         .map(one -> resignation(one, node, PLANNED));
   }
 
-  /** Bans a clone from the node of its failed primary until a constraint does so in the CIB. */
+  /** Bans a clone from its failed primary's node until the CIB has a constraint for that ban. */
   static void ban(PreferenceBuilder builder) {
     for (Duty duty : builder.ofPrimaries) {
       Resource clone = builder.cluster.resource(duty.resource());
@@ -158,8 +158,8 @@ public final class FailedPrimaries {
   }
 
   /**
-   * Whether a primary's claim is gone, which shows a fencing: a refresh would have kept the claim.
-   * This test is needed because the node may never be probed again.
+   * Whether a primary's claim is gone. Its node was then fenced, since a refresh keeps claims. A
+   * probe cannot replace this test, because the node may never be probed again.
    */
   private boolean hasLostClaim(Duty primary) {
     return !primary.lastCall().equals(PLANNED)

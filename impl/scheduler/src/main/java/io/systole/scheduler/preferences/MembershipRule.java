@@ -29,7 +29,6 @@ final class MembershipRule {
     }
   }
 
-  /** Colocates each member of a group with the previous member. */
   private void chain(Resource group) {
     Resource previous = null;
     for (Resource member : group.children()) {

@@ -139,7 +139,7 @@ final class OrderingReader {
     return Values.bool(constraint.attribute("require-all"), true) ? 0 : 1;
   }
 
-  /** Makes {@code then} runnable once {@code needed} instances of the clone can do the task. */
+  /** Makes {@code then} runnable if the task is runnable for {@code needed} instances. */
   private void requireSome(
       Element constraint,
       Resource clone,

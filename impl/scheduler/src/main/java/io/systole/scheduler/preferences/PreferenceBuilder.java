@@ -88,15 +88,15 @@ final class PreferenceBuilder {
 
   private static void begin(Scores table, Resource resource, Node replica) {
     if (precedes(resource, replica)) {
-      // A resource that is configured before the bundle sees the listed node as an ordinary one. It
-      // is banned, since the bundle then shows the node to be a container.
+      // Ban a resource that is configured before the bundle. When that resource is read, the
+      // replica's node still looks like an ordinary node.
       table.set(replica.index(), -Score.INFINITY);
     } else if (isMadeBefore(resource, replica)) {
       table.set(replica.index(), 0);
     }
   }
 
-  /** Whether a resource is a primitive of the replica's bundle, read before its connection. */
+  /** Whether a resource is a primitive of the replica's bundle that precedes the connection. */
   private static boolean isMadeBefore(Resource resource, Node replica) {
     Resource connection = replica.connection();
     return connection != null
@@ -105,7 +105,6 @@ final class PreferenceBuilder {
         && resource.index() < connection.index();
   }
 
-  /** Whether a resource comes earlier in the configuration than the replica's bundle. */
   private static boolean precedes(Resource resource, Node replica) {
     Resource connection = replica.connection();
     Resource bundle = connection == null ? null : connection.parent();

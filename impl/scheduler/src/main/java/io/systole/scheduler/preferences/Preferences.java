@@ -85,8 +85,8 @@ public final class Preferences {
   }
 
   /**
-   * A resource's own scores. For a later member of a group, adds the location scores of the whole
-   * group, which otherwise only the first member has.
+   * Returns {@code own} plus the location scores of the member's group. The first member has these
+   * scores already, so it gets {@code own} unchanged, as does a resource outside of groups.
    */
   public Scores withGroupLocations(Resource member, Scores own) {
     Resource group = member.parent();
@@ -122,7 +122,7 @@ public final class Preferences {
     return contributions;
   }
 
-  /** The contributions that stay the same while a plan runs, unlike stickiness. */
+  /** The contributions that running a plan cannot change. Stickiness is not among them. */
   List<Contribution> lastingContributions() {
     return IntStream.range(0, contributions.size())
         .filter(place -> !passing.get(place))
@@ -135,7 +135,7 @@ public final class Preferences {
     return duties.get();
   }
 
-  /** The duties that {@link FailedPrimaries} finds. */
+  /** The duties to resign and to hold a failed primary, see {@link FailedPrimaries}. */
   public ImmutableList<Duty> dutiesOfPrimaries() {
     return ofPrimaries;
   }

@@ -24,7 +24,6 @@ final class RecheckTime {
     this.dated = cluster.dated();
   }
 
-  /** Records the next time at which the result of a rule changes. */
   void note(Element rule, RuleInput input) {
     if (dated) {
       Rules.nextChange(rule, input).ifPresent(this::note);

@@ -65,7 +65,7 @@ final class RecoveryDigest {
   String of(Families.Family family, RecoveryOutcome outcome) {
     // The digest is stored, so it must not depend on the name of a class.
     String result = "Outcome[active=" + outcome.active() + ", promoted=" + outcome.promoted() + "]";
-    // A set without instance numbers, since anonymous instances swap their numbers.
+    // The facts omit instance numbers, since anonymous instances may swap their numbers.
     Set<String> facts = new TreeSet<>(List.of(ofCluster, result));
     for (Resource member : family.members()) {
       Consumer<Object> fact = one -> facts.add(member.nameOnNodes() + " " + one);
@@ -81,8 +81,8 @@ final class RecoveryDigest {
   }
 
   /**
-   * Whether a node counts for the digest. Skips the states that the recovery itself changes: it
-   * fences nodes, lets them leave, and connects remote nodes.
+   * Whether a node counts for the digest. The result must not change when the recovery fences a
+   * node, lets a node shut down, or connects a remote node.
    */
   static boolean isUsable(Node node) {
     return !node.isMember() || (node.online() && !node.unclean() && !node.shutdown());
@@ -97,8 +97,8 @@ final class RecoveryDigest {
     if (member.parent() == null) {
       fact.accept(member.xml().digest());
     }
-    // This is the only option recorded for a surplus instance, because which instances are surplus
-    // depends on which ones run.
+    // Record no other option for a surplus instance, because the choice of the surplus instances
+    // changes as instances start and stop.
     if (!member.status().managed()) {
       fact.accept("unmanaged");
     }
@@ -119,8 +119,8 @@ final class RecoveryDigest {
   }
 
   private void scores(Resource member, Consumer<Object> fact) {
-    // Skip the infinite score that keeps an unmanaged instance on its node. A surplus instance
-    // lacks that score, so the digest would depend on which instances are surplus.
+    // Skip the infinite score that keeps an unmanaged instance on its node. Surplus instances lack
+    // this score, so the digest would change with the choice of the surplus instances.
     scores.get(member).stream()
         .filter(one ->
             member.status().managed() || one.score() < Score.INFINITY || !one.element().isEmpty())

@@ -49,7 +49,7 @@ public record RecoveryOutcome(
     }
   }
 
-  /** Whether this outcome has the role that a start or promotion duty gives. Else true. */
+  /** False if the duty is a start or promotion that this outcome lacks. */
   boolean includes(Duty duty) {
     return switch (duty.task()) {
       case START -> active.containsEntry(duty.resource(), duty.node().value());

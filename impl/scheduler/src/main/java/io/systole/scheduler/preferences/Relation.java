@@ -2,43 +2,43 @@ package io.systole.scheduler.preferences;
 
 /** How an ordering passes a change between its actions {@code first} and {@code then}. */
 public enum Relation {
-  /** Only a sequence: neither action becomes necessary or impossible. */
+  /** Only orders the two actions. Neither becomes required or unrunnable. */
   ORDERED(0),
-  /** Applies only if {@code first} cannot be part of a live migration. */
+  /** The ordering applies only if {@code first} is not part of a live migration. */
   IF_FIRST_UNMIGRATABLE(1),
-  /** If {@code then} must run, so must {@code first}. */
+  /** If {@code then} is required, {@code first} becomes required too. */
   THEN_IMPLIES_FIRST(2),
-  /** If {@code first} must run, so must {@code then}. */
+  /** If {@code first} is required, {@code then} becomes required too. */
   FIRST_IMPLIES_THEN(3),
-  /** If {@code then} must run for a promoted instance, so must {@code first}. */
+  /** If {@code then} is required and its resource is promoted, {@code first} is required. */
   PROMOTED_THEN_IMPLIES_FIRST(4),
-  /** {@code first} can run only if {@code then} can run and be part of a live migration. */
+  /** {@code first} is runnable only if {@code then} is runnable as part of a live migration. */
   UNMIGRATABLE_THEN_BLOCKS(5),
-  /** {@code then} can run only if {@code first} can. */
+  /** If {@code first} is unrunnable, {@code then} becomes unrunnable too. */
   UNRUNNABLE_FIRST_BLOCKS(6),
   /** If {@code first} cannot run, {@code then} is a real action instead of a pseudo-action. */
   FIRST_ELSE_THEN(7),
-  /** If {@code first} must run, {@code then} is shown in the graph. */
+  /** If {@code first} is required, {@code then} is in the graph even if it is optional. */
   FIRST_IMPLIES_THEN_GRAPHED(8),
-  /** If {@code then} must run, {@code first} is shown in the graph. */
+  /** If {@code then} is required, {@code first} is in the graph even if it is optional. */
   THEN_IMPLIES_FIRST_GRAPHED(9),
-  /** {@code first} starts a bundle's container, and {@code then} probes its connection. */
+  /** The probe of a bundle's connection is unrunnable if the inactive container cannot start. */
   NESTED_REMOTE_PROBE(10),
-  /** If {@code first} must run, so must {@code then} on the same node. */
+  /** Like {@code FIRST_IMPLIES_THEN}, but only for actions on the node of {@code first}. */
   FIRST_IMPLIES_SAME_NODE_THEN(11),
-  /** {@code first} is the stop in the middle of a restart that ends with {@code then}. */
+  /** {@code first} and {@code then} are the stop and the start of a restart. */
   INTERMEDIATE_STOP(12),
-  /** Applies only if both actions are on the same node. */
+  /** The ordering applies only if both actions are on the same node. */
   IF_ON_SAME_NODE(13),
-  /** Applies only if both actions have the same node or migration target. */
+  /** The ordering applies only on the same node. A migration counts on its target node. */
   IF_ON_SAME_NODE_OR_TARGET(14),
-  /** Applies only if {@code first} must run on the node of {@code then}. */
+  /** The ordering applies only if {@code first} is required on the node of {@code then}. */
   IF_REQUIRED_ON_SAME_NODE(15),
-  /** Applies also between a guest and its host. */
+  /** Allows an action of a guest's machine to wait for an action inside that guest. */
   GUEST_ALLOWED(16),
   /** If {@code then} must run, {@code first} is dropped. */
   THEN_CANCELS_FIRST(17),
-  /** {@code then} needs a minimum number of runnable actions like {@code first}. */
+  /** {@code first} counts towards the number of runnable actions that {@code then} needs. */
   MIN_RUNNABLE(18),
   /** The actions run one at a time, in any order. */
   SERIALIZE(19),

@@ -9,14 +9,14 @@ import io.systole.scheduler.state.Role;
 import java.util.List;
 
 /**
- * Estimates whether a family could start or promote more instances once its duties are done. Only a
- * new plan can decide that. So such a family gets a review (a new plan) right after its own duties,
- * without waiting for other families.
+ * Estimates whether a family could start or promote more instances once its duties are done. If so,
+ * the family gets a review (a new plan) right after its own duties, without waiting for other
+ * families. Only that plan can show whether the estimate was right.
  */
 record ReviewEstimate(ClusterState cluster, Preferences preferences, RecoveryOutcome outcome) {
   boolean isLeftIn(Families.Family family) {
-    // More may start after the recovery if it has a stop, which frees capacity, or if the family
-    // has an unmanaged member, which blocks a start only during a restart.
+    // Further starts may become possible in two cases. A stop frees capacity. And an unmanaged
+    // member blocks a start only during a restart.
     boolean frees =
         family.duties().stream().anyMatch(one -> one.task() == Duty.Kind.STOP)
             || family.members().stream().anyMatch(one -> !one.status().managed());

@@ -35,8 +35,8 @@ final class ThresholdRule {
   }
 
   /**
-   * The names of the resources whose fail counts a live plan clears on a node. Names are compared
-   * because anonymous instances share one name and one count, and get other numbers in each plan.
+   * The names of the resources whose fail counts a live plan clears on a node. Anonymous instances
+   * share one name and one fail count, while their numbers may differ in each plan.
    */
   private Set<String> clearedNames(Node node) {
     ClusterState cluster = builder.cluster;

@@ -9,7 +9,6 @@ import java.util.Locale;
 /** One line of the transition summary: the planned change of a resource or a node. */
 public sealed interface Change {
 
-  /** The line of a text display. */
   String text(Widths widths);
 
   /** The change as a sentence. A resource's reason follows "because", so it must be a clause. */

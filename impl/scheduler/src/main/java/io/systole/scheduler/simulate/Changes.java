@@ -22,7 +22,7 @@ public final class Changes {
   private final OrderedActions ordered;
   private final List<Reasoned> changes = new ArrayList<>();
 
-  /** A change with its structured reason. The change's text has Pacemaker's wording of it. */
+  /** A change, with its reason as an object. The change itself has the reason only as text. */
   public record Reasoned(Change change, ActionReason reason) {}
 
   private Changes(Plan plan) {

@@ -10,7 +10,7 @@ final class CurrentNode {
 
   private CurrentNode() {}
 
-  /** Prefers a migration's source; then, if the resource needs no fencing, a clean node. */
+  /** Prefers a migration's source. Next, a resource that needs no fencing gets a clean node. */
   static @Nullable Node current(Resource resource) {
     List<Node> running = resource.status().running();
     Node source = resource.status().partialMigrationSource();

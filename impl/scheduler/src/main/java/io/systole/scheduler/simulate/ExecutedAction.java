@@ -12,7 +12,6 @@ sealed interface ExecutedAction
         ExecutedAction.Pretence,
         Modification.OfAttribute {
 
-  /** The line of a text display. */
   String text();
 
   Element xml();

@@ -59,8 +59,9 @@ final class Execution {
   }
 
   /**
-   * Executes one plan of a series. All results of the series have the same date. So the call
-   * numbers continue after the highest of all nodes, and show that an earlier migration is over.
+   * Executes one plan of a series. All results of the series have the same date, so only call
+   * numbers can show that an earlier migration is over. The numbers therefore continue after the
+   * highest simulated call of any node.
    *
    * @param possible tested before each action; a rejected action fails and is not recorded
    */

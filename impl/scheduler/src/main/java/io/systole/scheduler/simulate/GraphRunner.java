@@ -68,7 +68,7 @@ final class GraphRunner {
     return run(executor, true);
   }
 
-  /** A failed action blocks only its followers, as a DC finishes the unrelated recoveries. */
+  /** Runs the graph as a DC does: a failed action blocks only the actions that wait for it. */
   End runBesideFailures(Executor executor) {
     return run(executor, false);
   }

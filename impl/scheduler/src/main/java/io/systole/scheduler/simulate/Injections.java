@@ -26,7 +26,6 @@ public record Injections(
   public static final Injections NONE =
       new Injections("", "", ImmutableList.of(), ImmutableList.of(), ImmutableList.of());
 
-  /** A node comes online, goes offline or is lost. */
   public record NodeChange(Presence presence, String node) {}
 
   boolean isEmpty() {
@@ -49,7 +48,6 @@ public record Injections(
     return new Applied(cluster).result(this);
   }
 
-  /** Applies injections to a draft of the status. */
   private static final class Applied {
 
     private final ClusterState cluster;

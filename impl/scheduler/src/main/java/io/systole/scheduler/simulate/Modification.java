@@ -105,7 +105,6 @@ public sealed interface Modification {
     }
   }
 
-  /** The changes that can be made to a ticket. */
   enum TicketChange {
     GRANT("Granting", "granted", "true"),
     REVOKE("Revoking", "granted", "false"),

@@ -77,7 +77,7 @@ record OperationResult(
     history.put(entry(ownEntry ? key : resource + "_last_0", key, call, node));
   }
 
-  /** A reload that succeeds takes the place of the start in the history. */
+  /** The task to record. A successful reload is recorded as a start. */
   private String recordedTask() {
     return Task.of(task).reloads() && rc == expectedRc ? Task.START.word() : task;
   }

@@ -25,12 +25,12 @@ public final class PlanDifference {
   }
 
   /**
-   * One of {@link #lines}, with the resource or node that it is about.
+   * One of {@link #lines}, with the resource or node that the line is about.
    *
    * @param subject a resource or a node
    * @param service the outermost resource; empty for a node
-   * @param history the keys of the resource's past operations. If they have changed, an equal text
-   *     is a new decision
+   * @param history the transition keys of the resource's past operations. They distinguish a new
+   *     decision from an earlier decision with the same text
    */
   public record Decision(String subject, String service, String text, List<String> history) {}
 

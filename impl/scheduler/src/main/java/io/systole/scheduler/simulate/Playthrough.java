@@ -64,7 +64,6 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
       long toMillis,
       boolean measured) {}
 
-  /** The cluster's state after applying the injections. */
   public static ClusterState inject(ClusterState cluster, Injections changes) {
     return read(cluster, changes.apply(cluster).cib());
   }
@@ -76,7 +75,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
       int before = steps.size();
       Execution.Result result = execute(LivePlan.ofHistories(cluster), conditions, steps);
       cluster = read(cluster, result.cib());
-      // Notifications alone count as rest, since a blocked stop repeats them in every transition.
+      // A plan with only notifications counts as at rest: a blocked stop repeats them for ever.
       if (steps.stream().skip(before).allMatch(step -> Task.of(step.task()) == Task.NOTIFY)) {
         return new Playthrough(
             cluster, ImmutableList.copyOf(steps), result.end() == GraphRunner.End.COMPLETE);

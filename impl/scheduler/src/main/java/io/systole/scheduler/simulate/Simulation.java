@@ -125,7 +125,7 @@ public final class Simulation {
     return outcome(end, cib, plan, result.cib());
   }
 
-  /** The state for the display, which does not include the effects of tickets yet. */
+  /** The state to display. A missing ticket has not stopped or fenced anything there yet. */
   private ClusterState present(ClusterState cluster) {
     boolean tickets =
         cluster

@@ -62,7 +62,7 @@ final class StatusDraft {
         cib.with(part, Long.toString(Values.leadingNumber(cib.attribute(part, "")).orElse(0) + 1));
   }
 
-  /** A node's state for editing. Adds 1 to {@code num_updates}, or 2 if the state is new. */
+  /** Opens a node's state for editing. Adds 1 to {@code num_updates}, or 2 for a new state. */
   NodeDraft node(String name, String id) {
     count("num_updates");
     if (!nodes.containsKey(NodeName.key(name))) {
@@ -120,7 +120,6 @@ final class StatusDraft {
       state = state.withoutChildren(c -> c.is("lrm") || c.is(NodeState.TRANSIENT));
     }
 
-    /** Replaces the child that has the same element name. */
     void replace(Element child) {
       state = state.withoutChildren(c -> c.is(child.name())).plus(child);
     }
@@ -231,14 +230,13 @@ final class StatusDraft {
       lastCall = Math.max(lastCall, call);
     }
 
-    /** The number for the next operation. */
     int nextCall() {
       return lastCall + 1;
     }
 
     /**
-     * Adds an entry, replacing any with the same id. In Pacemaker's status a pending operation has
-     * the id of its result. Systole's pending entry has another id, and is removed too.
+     * Adds an entry, and removes the pending entry that it answers. Pacemaker gives both entries
+     * the same id, while Systole's pending entry has an id of its own.
      */
     void put(Element entry) {
       if (new OperationRecord(entry).intervalMillis() == 0) {

@@ -33,7 +33,6 @@ final class WatchdogOption {
     return parent.child(name).orElse(Element.of(name));
   }
 
-  /** Replaces the parent's first child of the same name, or appends the child. */
   private static Element put(Element parent, Element child) {
     for (int i = 0; i < parent.children().size(); i++) {
       if (parent.children().get(i).is(child.name())) {

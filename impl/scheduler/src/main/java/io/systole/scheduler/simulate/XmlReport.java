@@ -30,7 +30,7 @@ final class XmlReport implements Report {
 
   @Override
   public void time(String words) {
-    // Only the text report shows the assumed time. A program has supplied or read it itself.
+    // The XML report omits the simulated time, which its caller has supplied or can read.
   }
 
   @Override

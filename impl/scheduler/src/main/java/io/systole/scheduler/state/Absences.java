@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Skips redundant {@linkplain NodeHistories absences}. Once an absence of a resource was read, each
- * further absence only adds a node on which the resource's state is known.
+ * Skips redundant {@linkplain NodeHistories absences}: histories that only show that a probe found
+ * nothing. After a resource's first absence, the others only mark its state as known on their
+ * nodes.
  */
 final class Absences {
 
@@ -17,22 +18,22 @@ final class Absences {
   private final List<Resource> resources;
   private final List<Node> nodes;
 
-  /** The index of the resource for each absence number; {@code NONE} until one has been read. */
+  /** By absence number: the resource's index; {@code NONE} until such an absence was read. */
   private int[] subjects = new int[0];
 
-  /** The indices of the resources for which one more absence would change nothing. */
+  /** By resource index: whether further absences of the resource can be skipped. */
   private final BitSet absent = new BitSet();
 
   /** The skipped absences: a row per absence number, a column per node. */
   private final BitSet passed = new BitSet();
 
-  /** The {@code ClusterReader} owns both lists, and fills them before it reads histories. */
+  /** The {@code ClusterReader} fills both lists later, before it reads the histories. */
   Absences(List<Resource> resources, List<Node> nodes) {
     this.resources = resources;
     this.nodes = nodes;
   }
 
-  /** Records that one absence has been read, so that equal ones on other nodes can be skipped. */
+  /** Records an absence as read, so that the same absence on other nodes can be skipped. */
   void read(int number, Resource resource, RecordedHistory history) {
     ResourceStatus status = resource.status;
     boolean plain =
@@ -62,7 +63,7 @@ final class Absences {
   }
 
   /**
-   * Records an absence if it needs no further processing. Returns whether it did.
+   * Skips an absence if that is possible, and returns whether it was skipped.
    *
    * @param failures whether the node has fail counts, which may expire when a history is read
    */
@@ -79,7 +80,7 @@ final class Absences {
 
   /**
    * Marks each resource's state as known on the nodes whose absences were skipped. If a migration
-   * has made the resource active on such a node, that node's history is read after all.
+   * has made the resource active on one of these nodes, reads the skipped history after all.
    */
   void conclude(Map<Node, NodeHistories> read) {
     for (int number = 0; number < subjects.length; number++) {

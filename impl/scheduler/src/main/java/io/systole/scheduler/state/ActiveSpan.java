@@ -25,7 +25,7 @@ public record ActiveSpan(int start, int stop, ImmutableList<HistoryEntry> recurr
         case STOP -> stop = entry.status() == OperationRecord.DONE ? i : stop;
         case START, MIGRATE_FROM -> start = i;
         case PROMOTE -> promoted = i;
-        // A running demotion has no recorded parameters yet, so keep using the promotion's entry.
+        // A demotion that is still running has no parameters on record, so keep the promotion.
         case DEMOTE ->
             promoted = promoted >= 0 && entry.xml().has(HistoryEntry.PROJECTED) ? promoted : i;
         case MONITOR -> {

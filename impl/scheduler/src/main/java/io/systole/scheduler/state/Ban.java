@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * A change of a resource's score that follows from its history.
  *
  * @param node the affected node; null for all nodes
- * @param byResults whether results of operations are the cause. A step of a plan may end such a
- *     ban: a stop, or the shutdown of a node
+ * @param byResults whether results of operations cause the ban, so that a planned stop or a node's
+ *     shutdown may end it
  */
 public record Ban(
     Resource resource, @Nullable Node node, int score, String reason, boolean byResults) {

@@ -117,7 +117,7 @@ final class ClusterReader {
     return new ClusterState(this);
   }
 
-  /** Whether {@code on-fail=stop} is applied only after all nodes to be fenced are known. */
+  /** Whether {@code on-fail=stop} must wait until it is known which nodes will be fenced. */
   boolean defersHalt(Resource resource) {
     return cib.has(ClusterState.FOR_LIVE_PLAN) && !resource.isConnection;
   }
@@ -171,7 +171,6 @@ final class ClusterReader {
     }
   }
 
-  /** Finds a node by name, in any letter case. */
   @Nullable Node node(String name) {
     Node exact = nodesByName.get(name);
     return exact != null ? exact : nodesByKey.get(NodeName.key(name));

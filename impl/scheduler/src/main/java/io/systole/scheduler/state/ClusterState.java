@@ -20,8 +20,8 @@ public final class ClusterState {
   public static final String SPARES_GUESTS = "spares-guests";
 
   /**
-   * CIB attribute: make a live plan, for a DC that plans anew on each event. Without it, the graph
-   * is Pacemaker's, which assumes that the DC finishes the transition and then plans once more.
+   * CIB attribute: make a live plan, for a DC that plans anew on each event. Without the attribute,
+   * the graph is the same as Pacemaker's, whose DC finishes a transition before it plans again.
    */
   public static final String FOR_LIVE_PLAN = "for-live-plan";
 
@@ -112,7 +112,6 @@ public final class ClusterState {
     return read(cib, nowEpochSeconds, Origin.LIVE);
   }
 
-  /** Reads a CIB of the given origin as of the given time. */
   public static ClusterState read(Element cib, long nowEpochSeconds, Origin origin) {
     return new ClusterReader(cib, nowEpochSeconds, origin).read();
   }
@@ -134,7 +133,7 @@ public final class ClusterState {
     return new ClusterReader(cib, nowEpochSeconds, origin).withoutTickets().read();
   }
 
-  /** See {@link #FOR_LIVE_PLAN}. */
+  /** Whether the CIB asks for a live plan, see {@link #FOR_LIVE_PLAN}. */
   public boolean isForLivePlan() {
     return cib.has(FOR_LIVE_PLAN);
   }

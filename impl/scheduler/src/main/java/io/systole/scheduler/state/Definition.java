@@ -14,9 +14,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of a resource, independent of the status. All instances of a clone share one,
- * and so do successive plans ({@link DefinitionCache}). Rarely needed parts are read at first use
- * and cached. Not thread-safe.
+ * The configuration of a resource, independent of the status. All instances of a clone share a
+ * definition, and successive plans reuse it ({@link DefinitionCache}). Rarely needed parts are read
+ * at first use and cached. Not thread-safe.
  */
 final class Definition {
 
@@ -53,13 +53,13 @@ final class Definition {
     private final String name;
     private final long interval;
 
-    /** See {@link OperationMeta#of}. */
+    /** The operation's options, as cached by {@link OperationMeta#of}. */
     @Nullable ImmutableMap<String, String> options;
 
     /** Whether the task is enabled: no set of options disables it. */
     @Nullable Boolean enabled;
 
-    /** The expected parameters and digest, if they are equal for all instances and nodes. */
+    /** Caches the task's parameters and digest, unless they vary by instance or node. */
     Digests.@Nullable Expected expected;
 
     private Task(String name, long interval) {

@@ -16,10 +16,10 @@ import java.util.Map;
 /**
  * The ages of the failures in a live CIB, measured by a monotonic clock.
  *
- * <p>The CIB dates a failure by the clock of its node, which may be wrong. So a failure that has
- * not been recovered from gets age 0 when the scheduler first sees it. Any other failure starts
- * with the age that its date gives. For such a failure, a wrong date only shifts the time at which
- * the resource may return to the node.
+ * <p>The CIB dates a failure by the failed node's clock, which may be wrong. So a failure that
+ * still needs its recovery gets age 0 when the scheduler first sees it. A recovered failure starts
+ * with the age that its date gives: a wrong date then only changes when the resource may return to
+ * the node.
  */
 public final class FailureAges {
 
@@ -29,13 +29,13 @@ public final class FailureAges {
   /** The name of the element in which ages pass from one scheduler to the next. */
   public static final String ELEMENT = "failure-ages";
 
-  /** The attribute with a failure's age. No other attribute changes while a failure lasts. */
+  /** The XML attribute for a failure's age. A failure's other attributes never change. */
   public static final String AGE = "age-millis";
 
   /** The age of all failures that share one date on one node. */
   public record Age(String nodeId, long dateSeconds, long ageSeconds) {}
 
-  /** A failure's entries and its attribute {@code last-failure} have the same date. */
+  /** A failure's date, as both its history entries and {@code last-failure} record it. */
   private record Date(String nodeId, long seconds) {}
 
   /** Identifies a failure. For a {@code last-failure} attribute, resource and call are blank. */
@@ -62,7 +62,7 @@ public final class FailureAges {
     return new FailureAges(failedAt, Duration.ZERO);
   }
 
-  /** The failures' ages by node and date. A plan needs nothing else from this object. */
+  /** The failures' ages by node and date, which suffice to repeat a plan. */
   public List<Age> all() {
     return latest.entrySet().stream()
         .map(one ->
@@ -88,7 +88,7 @@ public final class FailureAges {
     return all.build();
   }
 
-  /** A copy with the ages that another scheduler has {@link #written} for unknown failures. */
+  /** A copy plus the ages that another scheduler has {@link #written}. Known ages are kept. */
   public FailureAges adopting(Element written, Duration newElapsed) {
     Map<Failure, Duration> all = new LinkedHashMap<>(failedAt);
     for (Element one : written.children()) {
@@ -115,13 +115,12 @@ public final class FailureAges {
     return new FailureAges(update.found, newElapsed);
   }
 
-  /** The age in seconds of a failure that the node has recorded with this date. */
+  /** The age in seconds of the failure that a node has recorded at {@code date}. */
   long seconds(Node node, long date, long nowSeconds) {
     Duration at = latest.isEmpty() ? null : latest.get(new Date(node.id, date));
     return at == null ? nowSeconds - date : elapsed.minus(at).toSeconds();
   }
 
-  /** Finds the failures of one CIB. */
   private final class Update {
     private final Map<Failure, Duration> found = new LinkedHashMap<>();
     private final long nowSeconds;
@@ -178,8 +177,8 @@ public final class FailureAges {
   }
 
   /**
-   * Whether no operation but a monitor has succeeded since a last-failure entry. Such an entry must
-   * not expire too early, since its expiry removes it.
+   * Whether only monitors have succeeded since a last-failure entry. The entry must then not expire
+   * early, because its expiry would remove it before the recovery.
    */
   private static boolean awaitsRecovery(OperationRecord failure, List<OperationRecord> entries) {
     return failure.element().id().endsWith("_last_failure_0")

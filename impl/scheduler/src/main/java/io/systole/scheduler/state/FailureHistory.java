@@ -24,7 +24,6 @@ public final class FailureHistory {
     this.ages = ages;
   }
 
-  /** Whether any failure is recorded on a node. */
   public boolean anyOn(Node node) {
     return !of(node).isEmpty();
   }
@@ -72,7 +71,7 @@ public final class FailureHistory {
     return of(node).of(resource).last();
   }
 
-  /** The time of the last failure by the reader's clock, or 0. */
+  /** The time of the last failure by the scheduler's clock, not the failed node's; or 0. */
   long lastByOwnClock(Resource resource, Node node) {
     FailCounts.Tally tally = of(node).of(resource);
     return tally.last() > 0 ? now - tally.age() : 0;

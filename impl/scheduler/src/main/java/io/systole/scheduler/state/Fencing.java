@@ -18,9 +18,9 @@ final class Fencing {
   }
 
   /**
-   * A guest is fenced through its hosts. A guest that the history nests in itself has no host.
+   * Whether a node can be fenced. A guest needs its hosts to be online or fenceable.
    *
-   * @param inside the guests that run on the node, to detect such a cycle
+   * @param inside the guests visited so far, in case the histories nest a guest in itself
    */
   private static boolean possible(Node node, Predicate<Node> byDevice, Set<Node> inside) {
     if (!node.isGuest()) {

@@ -20,10 +20,10 @@ public final class HistoryCache {
   private Map<String, NodeHistories> present = new LinkedHashMap<>();
   private final Map<Subject, Integer> numbers = new LinkedHashMap<>();
 
-  /** The resource that an absence refers to. */
+  /** The name and agent of a resource that a probe did not find. */
   private record Subject(String name, RuleInput.Agent agent) {}
 
-  /** Begins the reading of another CIB. Histories that it lacks are dropped at the next call. */
+  /** Begins to read another CIB. Histories that this CIB lacks are dropped at the next call. */
   void begin() {
     before = present;
     present = new LinkedHashMap<>();

@@ -42,12 +42,12 @@ public final class HistoryChanges {
     return resource.uniqueInstance() ? resource.id() : resource.configId();
   }
 
-  /** A running orphan keeps its history. Otherwise nothing would probe it, and so stop it. */
+  /** Whether the resource is a running orphan. Its history must stay, or nothing stops it. */
   public static boolean mustStay(Resource resource) {
     return resource.orphan() && !resource.status().running().isEmpty();
   }
 
-  /** A lost node keeps its history, which is the only record of what it may still run. */
+  /** Whether a node is lost. Its histories then stay, as the only record of what it may run. */
   public static boolean mustStay(Node node) {
     return !node.online() && node.unclean();
   }
@@ -58,8 +58,9 @@ public final class HistoryChanges {
   }
 
   /**
-   * Splits removals into changes of the CIB. The removals of one resource stay together. Otherwise
-   * the cluster could start the resource before probing a node where it was started by hand.
+   * Splits removals of histories into changes of the CIB. The removals for one resource stay
+   * together, or the cluster could start the resource before probing a node where it was started by
+   * hand.
    *
    * @param removals the removals, by resource
    * @param nodes the number of affected nodes

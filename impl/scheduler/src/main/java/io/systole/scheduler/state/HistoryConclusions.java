@@ -42,7 +42,7 @@ final class HistoryConclusions {
         status.stopFirst = true;
       }
     } else if (status.historyName.indexOf(':') >= 0) {
-      // A stopped instance no longer keeps the instance number that its history's name has.
+      // A stopped instance gives up the numbered name that it has in the history.
       status.historyName = "";
     } else {
       status.waiveStop(node);
@@ -75,7 +75,7 @@ final class HistoryConclusions {
     }
   }
 
-  /** A resource that was active on an unreachable node may still run there. */
+  /** Handles an active resource on an unreachable node, which is fenced or reconnected. */
   private void lose(Resource resource, Node node) {
     if (mayReconnect(node)) {
       node.reconnects = true;
@@ -96,7 +96,7 @@ final class HistoryConclusions {
     }
   }
 
-  /** Whether recovering a guest's connection restarts its machine, and so ends its resources. */
+  /** Whether a guest's machine must stop for a recovery, which ends the guest's resources. */
   private boolean isRestarted(Node node) {
     return cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
         && node.machine()
@@ -196,7 +196,6 @@ final class HistoryConclusions {
     }
   }
 
-  /** Notes that a resource is active on a node. */
   void addRunning(Resource resource, Node node, boolean failed) {
     ResourceStatus status = resource.status;
     if (status.running.contains(node)) {
@@ -239,7 +238,7 @@ final class HistoryConclusions {
     }
   }
 
-  /** The nodes that host a guest node. The guest's priority counts for them too. */
+  /** The hosts of a guest node, which also get the priorities of the guest's resources. */
   private static List<Node> hosts(Node node) {
     Resource connection = node.isGuest() ? node.connection : null;
     Resource container = connection == null ? null : connection.container;

@@ -29,7 +29,7 @@ public record HistoryEntry(
     String restartDigest)
     implements HistoryEntryBuilder.With {
 
-  /** The attribute of an entry that a plan has added for an operation without a result. */
+  /** The XML attribute that marks an entry as assumed by a plan, not reported by a node. */
   public static final String PROJECTED = "projected";
 
   /** The value of {@link #PROJECTED} if the resource may be in any state. */
@@ -38,7 +38,7 @@ public record HistoryEntry(
   /** The attribute of a {@code PROJECTED} entry with the transition key of the awaited result. */
   public static final String AWAITED = "awaited";
 
-  /** The transition number of an entry without a readable key. A real key may have -1. */
+  /** The transition number of an entry without a readable key. Not -1, which keys can have. */
   private static final long NO_TRANSITION = -2;
 
   /** Reads an entry. An entry that is done and has no result counts as successful. */

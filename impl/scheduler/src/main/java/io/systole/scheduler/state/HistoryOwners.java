@@ -24,23 +24,23 @@ final class HistoryOwners {
    */
   private static final class Progress {
 
-    /** The nodes whose histories get the clone's first instance numbers, in this order. */
+    /** The nodes for which the clone's instances 0, 1 and so on are reserved. */
     final List<Node> reserved;
 
-    /** How many instances, counted from the first, are active. Their nodes no longer change. */
+    /** The instances below this index are all active, so their nodes no longer change. */
     int active;
 
-    /** The indices of the nodes on which the first {@code active} instances run. */
+    /** The indices of the nodes that run the instances below the index {@code active}. */
     final BitSet places = new BitSet();
 
-    /** How many instances, counted from the first, have a history. Later ones have no node. */
+    /** The instances from this index on have no history, and so no node. */
     int used;
 
     Progress(List<Node> reserved) {
       this.reserved = reserved;
     }
 
-    /** The index at which the search for a node's instance, or for a free one, can begin. */
+    /** The first index at which an instance can be free, or can belong to the node. */
     int firstFor(Node node, List<Resource> instances) {
       while (active < instances.size() && !instances.get(active).status.running.isEmpty()) {
         places.set(instances.get(active++).status.running.getFirst().index);
@@ -54,7 +54,7 @@ final class HistoryOwners {
     this.resources = resources;
   }
 
-  /** Whether a resource, or the instances of a clone, have the name of a history. */
+  /** Whether the name of a history belongs to a known resource or clone instance. */
   boolean knows(String name) {
     return cluster.resourcesById.containsKey(name)
         || cluster.resourcesById.containsKey(NUMBER.matcher(name).replaceFirst("") + ":0");
@@ -138,8 +138,8 @@ final class HistoryOwners {
   }
 
   /**
-   * Returns {@code member}, or a new orphan instance if the node is lost and the resource needs no
-   * fencing. The regular instance is then free to start elsewhere before the node is fenced.
+   * Returns {@code member}, unless the node is lost and the resource needs no fencing. Then returns
+   * a new orphan instance, so that {@code member} can start elsewhere before the node is fenced.
    */
   private Resource checked(Node node, Resource clone, Resource member) {
     boolean everywhere = clone.cloneMax() >= cluster.nodes.size();

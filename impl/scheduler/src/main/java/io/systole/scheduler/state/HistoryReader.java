@@ -53,12 +53,11 @@ final class HistoryReader {
     contained.forEach(this::linkRemovedGuest);
   }
 
-  /** Finishes the reading after the last node's histories. */
   void conclude() {
     absences.conclude(byNode);
   }
 
-  /** Links a resource that is no longer configured to its container, which may be read after it. */
+  /** Links a deleted resource to its container. Call it after the node's histories are read. */
   private void linkRemovedGuest(RecordedHistory history) {
     Resource resource = cluster.resourcesById.get(history.name());
     if (resource != null && resource.orphan) {

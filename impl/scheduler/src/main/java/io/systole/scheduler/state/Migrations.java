@@ -136,7 +136,7 @@ final class Migrations {
     }
   }
 
-  /** Whether any node has run more than stops and monitors of the connection after an entry. */
+  /** Whether the connection had an operation other than a stop or monitor after {@code since}. */
   private boolean wentOnSince(Resource connection, HistoryEntry since) {
     return cluster.nodesByName.values().stream()
         .anyMatch(node ->

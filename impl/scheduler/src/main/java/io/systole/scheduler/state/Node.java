@@ -65,7 +65,7 @@ public final class Node {
       return cause.text(resource);
     }
 
-    /** Whether {@code priority-fencing-delay} may apply. */
+    /** Whether this reason allows delaying the fencing by {@code priority-fencing-delay}. */
     public boolean delayed() {
       return cause == FenceCause.LEFT;
     }
@@ -160,7 +160,10 @@ public final class Node {
     return standby;
   }
 
-  /** Whether the node is held back (a last choice): in standby only for repeated fencing. */
+  /**
+   * Whether the node is held back: it is in standby only because it was fenced repeatedly, and is
+   * still used as a last choice.
+   */
   public boolean held() {
     return standbyByHold && !standbyOnFail && !pending;
   }
@@ -194,7 +197,7 @@ public final class Node {
     return coordinator;
   }
 
-  /** Whether the node's executor lost its journal. Only probes can find what it had started. */
+  /** Whether the node's executor has lost its journal, so only probes show what runs there. */
   public boolean hasForgotten() {
     return hasForgotten;
   }
@@ -269,7 +272,7 @@ public final class Node {
     utilization = ImmutableMap.copyOf(utilization);
   }
 
-  /** Cheaper than the identity hash. */
+  /** The index is cheaper to get than the identity hash code. */
   @Override
   @SuppressWarnings("EqualsHashCode") // equality is identity
   public int hashCode() {

@@ -4,9 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The condition of each node during a transition. For a cluster node it comes from the status. For
- * a remote or guest node it depends on the plan for its connection, so each phase may refine it.
- * Immutable: every change returns a new value.
+ * Whether each node is online, unclean or shutting down during a transition. For a cluster node the
+ * status decides. For a remote or guest node the plan for its connection decides, so each phase of
+ * the scheduler may change the condition. Immutable: every change returns a new value.
  */
 public final class NodeConditions {
 
@@ -78,12 +78,10 @@ public final class NodeConditions {
     return unclean[node.index];
   }
 
-  /** Whether the node is online and not unclean. */
   public boolean clean(Node node) {
     return online[node.index] && !unclean[node.index];
   }
 
-  /** Whether the node is about to leave. */
   public boolean shutdown(Node node) {
     return shutdown[node.index];
   }

@@ -67,7 +67,7 @@ final class NodeHistories {
     return absences.length;
   }
 
-  /** The number shared by equal absences, for the history at this index; or {@link #EVENTFUL}. */
+  /** The absence number of the history at this index, or {@link #EVENTFUL}. */
   int absence(int place) {
     return absences[place];
   }

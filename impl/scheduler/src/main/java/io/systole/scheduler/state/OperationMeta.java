@@ -102,9 +102,9 @@ public final class OperationMeta {
   }
 
   /**
-   * The default {@code on-fail} of a demotion. Source: Pacemaker Explained, "Operation Properties".
-   * But {@code ignore} is not inherited: only a demotion's own {@code ignore} lets another instance
-   * be promoted after a failed demotion.
+   * A demotion's default {@code on-fail} is that of the promoted role's monitor (Pacemaker
+   * Explained, "Operation Properties"). {@code ignore} is not inherited: it lets another instance
+   * be promoted after a failed demotion, so it must be set on the demotion itself.
    */
   private static Optional<String> onFailOfPromotedMonitor(Resource resource) {
     return resource.operations.stream()
@@ -149,7 +149,7 @@ public final class OperationMeta {
     return millis <= 0 ? STANDARD_TIMEOUT : millis;
   }
 
-  /** Sets {@code start-delay} in milliseconds, from its own value or {@code interval-origin}. */
+  /** Converts {@code start-delay} to milliseconds, or derives it from {@code interval-origin}. */
   private void delay(Map<String, String> meta, long interval) {
     String delay = meta.get("start-delay");
     if (delay != null) {

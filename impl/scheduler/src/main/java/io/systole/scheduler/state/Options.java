@@ -14,7 +14,7 @@ public final class Options {
   /** Caches boolean options, since some are read once per resource. */
   private final Map<ClusterOption, Boolean> flags = new EnumMap<>(ClusterOption.class);
 
-  /** The treatment of resources in a partition without quorum. */
+  /** The values of {@code no-quorum-policy}: what happens to resources without quorum. */
   public enum NoQuorumPolicy {
     STOP,
     FREEZE,
@@ -41,7 +41,6 @@ public final class Options {
     return values;
   }
 
-  /** Returns the configured text, or the default. */
   public String text(ClusterOption option) {
     return values.text(option);
   }

@@ -12,7 +12,7 @@ import io.systole.cib.history.DutySection;
 final class OwedFencings {
   private OwedFencings() {}
 
-  /** Call it after reading the hosts' histories, and before those of unreachable guests. */
+  /** Call it after reading the hosts' histories, and before the unreachable guests' histories. */
   static void read(ClusterReader cluster) {
     if (!cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
         || cluster.nodes.stream().noneMatch(Node::isGuest)) {

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The history of one resource on one node ({@code lrm_resource}). It depends on nothing else in the
- * CIB, nor on the time.
+ * The history of one resource on one node ({@code lrm_resource}), parsed without regard to the rest
+ * of the CIB or to the time.
  *
  * @param entries the history's entries, oldest first
  * @param lockedSince when the node was shut down, if the resource is locked to the node; else 0
@@ -52,8 +52,8 @@ public record RecordedHistory(
   }
 
   /**
-   * Whether a later call supersedes the entry. A history keeps a failure beside later results, and
-   * the last good result of a monitor beside later failures.
+   * Whether a later call makes the entry obsolete. A history keeps obsolete entries: a failure
+   * after later successes, and a monitor's last success after later failures.
    */
   public boolean isSuperseded(HistoryEntry entry) {
     Stream<HistoryEntry> later =

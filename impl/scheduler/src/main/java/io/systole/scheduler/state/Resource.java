@@ -102,7 +102,6 @@ public final class Resource {
     this.promotable = clone && (metaIs(ResourceOption.PROMOTABLE) || xml.is("master"));
   }
 
-  /** The inputs from which a resource is built. */
   record Draft(Definition definition, @Nullable Resource parent, int instance, boolean orphan) {}
 
   /** Makes the resource immutable after the CIB has been read. */
@@ -248,8 +247,9 @@ public final class Resource {
   }
 
   /**
-   * Returns the resource whose utilization counts for this one. A bundle's instance counts on the
-   * node of its container, and not on its own node.
+   * The resource whose utilization is charged to this resource's node. For a bundle's container,
+   * this is the instance inside, whose utilization counts on the host and not on the container's
+   * node.
    */
   public Resource loaded() {
     if (parent != null && parent.isBundle()) {
@@ -406,7 +406,7 @@ public final class Resource {
     return kind == Kind.CLONE && asksForNotifications();
   }
 
-  /** Whether the option {@code notify} is set or inherited. Only a clone obeys it in full. */
+  /** Whether {@code notify} is set or inherited, even if this resource is not a clone. */
   public boolean asksForNotifications() {
     return metaIs(ResourceOption.NOTIFY);
   }
@@ -455,7 +455,7 @@ public final class Resource {
     return false;
   }
 
-  /** Cheaper than the identity hash. */
+  /** The index is cheaper to get than the identity hash code. */
   @Override
   @SuppressWarnings("EqualsHashCode") // equality is identity
   public int hashCode() {

@@ -95,15 +95,15 @@ final class ResourceReader {
       keepNumbers(clone.children.getLast());
     }
     if (max == 0) {
-      // A clone without instances still needs an orphan instance, to which histories can belong.
+      // Even a clone without instances needs one orphan instance, to own the histories.
       read(content, clone, 0, true);
     }
   }
 
   /**
-   * Lets the members of a clone's last instance keep their numbered names, except system services.
-   * This concerns a unique clone that a system service has made anonymous. Reading the service
-   * affects only the instances that exist by then, which leaves these members out.
+   * Handles a unique clone that was made anonymous because it contains a system service. The
+   * members of its last instance keep their numbered names, except the system services: reading a
+   * service renames only the members that exist by then.
    */
   private static void keepNumbers(Resource last) {
     for (Resource member : last.children) {
@@ -115,8 +115,8 @@ final class ResourceReader {
     BundleElements elements = new BundleElements(spec);
     Optional<Element> content = spec.connected() ? spec.content() : Optional.empty();
     Resource clone = content.map(c -> readPart(elements.clone(c), bundle)).orElse(null);
-    // Count the bundle's nodes now: a later clone without clone-max gets one instance per node that
-    // is known when it is read.
+    // Count the bundle's nodes only now. A clone without clone-max gets one instance for each node
+    // that has been counted when the clone is read.
     cluster.configuredNodes += cluster.newReplicas.get(bundle.id).size();
     ImmutableList.Builder<Replica> replicas = ImmutableList.builder();
     for (int i = 0; i < spec.replicas(); i++) {

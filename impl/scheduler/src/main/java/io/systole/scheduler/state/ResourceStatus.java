@@ -72,7 +72,6 @@ public final class ResourceStatus {
       return recorded.name();
     }
 
-    /** The history's entries, oldest first. */
     public List<HistoryEntry> entries() {
       return recorded.entries();
     }
@@ -111,7 +110,7 @@ public final class ResourceStatus {
     mustStopOn = with(mustStopOn, node);
   }
 
-  /** The node has reported that the resource is stopped. */
+  /** Makes a required stop optional, because the node has reported the resource as stopped. */
   void waiveStop(Node node) {
     if (mustStopOn.contains(node)) {
       mustStopOn.remove(node);
@@ -156,7 +155,10 @@ public final class ResourceStatus {
     heldFor = guest;
   }
 
-  /** The guest whose unmanaged resources block this machine or connection, or the empty string. */
+  /**
+   * The guest whose unmanaged resources keep this machine or connection from stopping; else the
+   * empty string.
+   */
   public String heldFor() {
     return heldFor;
   }
@@ -166,7 +168,7 @@ public final class ResourceStatus {
     return !heldFor.isEmpty();
   }
 
-  /** Whether the resource is blocked and unreliable. A machine held for its guest is reliable. */
+  /** Whether the resource is blocked for any reason but the unmanaged resources in its guest. */
   public boolean isAbandoned() {
     return blocked && !isHeld();
   }
@@ -205,8 +207,8 @@ public final class ResourceStatus {
   }
 
   /**
-   * Whether the resource may not really have this role, although it counts as active. That is so if
-   * its last start or promotion has failed or lost its result, or its remote node is to be fenced.
+   * Whether the resource counts as active, but may lack the role {@code goal}. True if its last
+   * start or promotion has failed or has lost its result, or if its remote node is to be fenced.
    */
   public boolean mayLack(Role goal) {
     if (possiblyActive || running.stream().anyMatch(Node::remoteRequiresReset)) {
@@ -327,8 +329,8 @@ public final class ResourceStatus {
   }
 
   /**
-   * The nodes where a stop was required, but which have reported the resource as stopped. The stop
-   * there is optional: it runs only as part of a restart.
+   * The nodes where a required stop became optional, because they have reported the resource as
+   * stopped. An optional stop runs only as part of a restart.
    */
   public Set<Node> mayStopOn() {
     return mayStopOn;

@@ -97,7 +97,7 @@ final class ResultReader {
     }
   }
 
-  /** Whether a monitor has failed, and the operation that its {@code on-fail} asks for is due. */
+  /** Whether the entry is a monitor's failure from which the resource has not recovered yet. */
   private boolean awaitsRecovery(Outcome outcome, HistoryEntry entry) {
     if (entry.intervalMillis() == 0
         || isAsExpected(entry)
@@ -136,8 +136,8 @@ final class ResultReader {
   }
 
   /**
-   * Makes a resource count as active, so that it is stopped. This is not treated as a failed
-   * operation, and {@code multiple-active} does not apply.
+   * Makes a resource count as active, so that the plan stops it. No failed operation is recorded,
+   * and {@code multiple-active} does not apply.
    */
   private static void assumeActive(Outcome outcome, HistoryEntry entry) {
     if (entry.task() == Task.PROMOTE) {
@@ -203,8 +203,8 @@ final class ResultReader {
           OcfResult.INSUFFICIENT_PRIVILEGES,
           OcfResult.NOT_INSTALLED ->
           hard(outcome, judged, expired);
-      // Any other code is an error, even if the transition key expects it. Only the key of an
-      // injected failure does.
+      // Any other exit code is an error, even if the transition key expects that code, as the key
+      // of an injected failure does.
       default -> judged.with(OperationRecord.ERROR);
     };
   }
@@ -292,7 +292,7 @@ final class ResultReader {
     }
   }
 
-  /** Whether a start or promotion came after the failure, and this entry has overwritten it. */
+  /** Whether the entry has replaced a start or promotion that came after the failure. */
   private static boolean wasRecovered(@Nullable HistoryEntry failure, HistoryEntry entry) {
     int replaced = new OperationRecord(entry.xml()).replacedCallId();
     return failure != null && replaced > failure.callId();
@@ -307,7 +307,7 @@ final class ResultReader {
   private void forget(Outcome outcome) {
     switch (outcome.onFail) {
       case STOP, BAN, STANDBY, FENCE -> {
-        // A later success does not undo these responses. Only a clean-up or an expiry does.
+        // A later success does not undo these on-fail responses; a clean-up or an expiry does.
       }
       case BLOCK, IGNORE, DEMOTE, RESTART, RESTART_CONTAINER -> {
         outcome.onFail = OnFail.IGNORE;
@@ -331,8 +331,8 @@ final class ResultReader {
   }
 
   /**
-   * The most severe response among this failure and the earlier, escalated failures. A failure
-   * during a recovery overwrites the entry of the original failure, whose fail count remains.
+   * The most severe of {@code own} and the responses to the resource's earlier, escalated failures.
+   * These are found by their fail counts, since a failure during a recovery overwrites their entry.
    */
   private OnFail escalated(Outcome outcome, OnFail own) {
     OnFail worst = Comparators.max(own, escalation(outcome, Task.PROMOTE.word(), 0));

@@ -8,7 +8,7 @@ import java.util.Optional;
  */
 final class ResultSequence {
 
-  /** The transition number of an assumed or simulated result. It follows all real results. */
+  /** The transition number of an assumed or simulated result, which counts as the newest. */
   private static final long ASSUMED = -1;
 
   /** The transition of a result that no DC has ordered, such as an executor's own probe. */
@@ -34,8 +34,8 @@ final class ResultSequence {
   }
 
   /**
-   * Compares entries whose keys have no epoch, as those of Pacemaker and of older releases. If
-   * different DCs have ordered them, only their dates can be compared.
+   * Compares entries without an epoch in their keys, which Pacemaker and older releases write. If
+   * the entries were ordered by different DCs, their dates decide.
    */
   private static boolean followsWithoutEpochs(HistoryEntry entry, HistoryEntry since) {
     if (isOfLaterTransition(entry, since) || isOfLaterTransition(since, entry)) {

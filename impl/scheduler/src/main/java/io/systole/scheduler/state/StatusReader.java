@@ -238,7 +238,8 @@ final class StatusReader {
             || (connection != null && !connection.status.managed);
     boolean off =
         !Values.isTrue(node.attributes.getOrDefault("resource-discovery-enabled", "true"));
-    // Without probes, only fencing can ensure that nothing runs on the node.
+    // Only a remote node can disable probes, and only without fencing. Otherwise only a fencing
+    // could ensure that nothing runs on the node.
     node.probesAllowed &= !off || (node.isRemote() && !cluster.options.fencing());
   }
 

@@ -40,7 +40,7 @@ public final class LedgerNames {
           .filter(Resource::isPrimitive)
           .forEach(one -> byName.put(one.nameOnNodes(), one));
     }
-    // A clone that was unique has left histories with numbers.
+    // Also try without the number: a formerly unique clone has left numbered histories.
     return byName.get(byName.containsKey(name) ? name : withoutNumber(name));
   }
 

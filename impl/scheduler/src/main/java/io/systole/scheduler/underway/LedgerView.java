@@ -55,7 +55,7 @@ public final class LedgerView {
     return new LedgerView(present, entries).sorted(List.of());
   }
 
-  /** Classifies the entries again, on the assumption that these migrations are not completed. */
+  /** A new view in which the given migrations are given up, and their resources are stopped. */
   public LedgerView abandoning(List<Migration> abandoned) {
     return new LedgerView(present, entries).sorted(abandoned);
   }
@@ -91,8 +91,8 @@ public final class LedgerView {
   }
 
   /**
-   * Records a resource as possibly active. Fence devices are skipped because they may run twice,
-   * and connections because a remote node accepts only one.
+   * Records a resource as possibly active. Skips fence devices, which may safely run twice, and
+   * connections, since a remote node accepts only one connection.
    */
   private void assumeActive(ImmutableList<NodeName> nodes, ImmutableList<LedgerEntry> related) {
     AgentName agent = related.getFirst().call().agent();
@@ -101,7 +101,7 @@ public final class LedgerView {
     }
   }
 
-  /** The cluster's state from its histories alone, without the running operations' results. */
+  /** The cluster's state as the histories show it, without assuming any result. */
   public ClusterState present() {
     return present;
   }
@@ -133,7 +133,7 @@ public final class LedgerView {
             one -> one.resource().equals(resource) && NodeName.same(one.node().value(), node));
   }
 
-  /** The probes that ran while a migration unknown to the ledger may have been under way. */
+  /** The probes that may have missed a resource because of a migration that the ledger lacks. */
   public List<LedgerEntry> earlyProbes() {
     return entries.stream()
         .filter(one -> one.kept() && one.call().isProbe() && isReachable(one.call().node()))
@@ -152,13 +152,13 @@ public final class LedgerView {
     return present.quorate() || present.noQuorumPolicy() == Options.NoQuorumPolicy.IGNORE;
   }
 
-  /** Whether a resource runs now, and can have no further instance. */
+  /** Whether a resource is running already and is not cloned, so no other copy is expected. */
   public boolean runsOnce(Resource resource) {
     Resource known = present.resource(resource.id());
     return known != null && !known.top().isClone() && !known.top().status().running().isEmpty();
   }
 
-  /** The migrations that go on. */
+  /** The migrations that have begun and can still be completed. */
   public List<Migration> migrations() {
     return migrations;
   }
@@ -167,7 +167,7 @@ public final class LedgerView {
     return possiblyActive;
   }
 
-  /** The running operations that are not part of {@link #migrations}. */
+  /** The running operations, except the operations of {@link #migrations}. */
   public List<LedgerEntry> single() {
     return entries.stream().filter(one -> runs(one) && !ofMigrations.contains(one)).toList();
   }
@@ -194,7 +194,7 @@ public final class LedgerView {
     return intent.stage() == LedgerEntry.Stage.LOST || (intent.isOpen() && !runs(intent));
   }
 
-  /** Whether a call's node only seems offline: its connection or machine awaits a probe. */
+  /** Whether a call's node may only seem offline, as its connection or machine is unprobed. */
   private boolean awaitsProbe(LedgerEntry.Call call) {
     Node node = present.node(call.node().value());
     Resource connection = node == null ? null : node.connection();
@@ -227,7 +227,7 @@ public final class LedgerView {
     if (node == null || resource.isEmpty() || intent.details().digest().isEmpty()) {
       return Digests.Change.SAME;
     }
-    // For a migration, copy the last history entry: it lists the reloadable parameters.
+    // For a migration, start from the last history entry, which lists the reloadable parameters.
     Element ordered =
         subjects
             .last(call.resource(), node)
@@ -245,9 +245,10 @@ public final class LedgerView {
   }
 
   /**
-   * Whether a migrated resource runs with outdated parameters, although its history shows the new
-   * ones. That happens if they changed during the migration, and only a probe has seen the resource
-   * arrive. The probe records the new parameters; the claim has those in use.
+   * Whether a migrated resource runs with old parameters, although its history shows the new
+   * parameters. This happens if the parameters changed during the migration, and only a probe has
+   * found the resource on the target. The probe records the new parameters, while the claim has the
+   * parameters in use.
    */
   boolean hasArrivedOutdated(Claim claim, Resource resource, Element history) {
     if (!resource.allowsMigration()) {
@@ -270,9 +271,10 @@ public final class LedgerView {
   }
 
   /**
-   * The digest of the parameters with which a resource ran on a remote migration source, or empty.
-   * The ledger is lost when the last cluster node goes down. But the remote node keeps its claim,
-   * and records the start's parameters with a probe that no longer finds the resource.
+   * The digest of the parameters with which a resource ran on a remote node before it migrated
+   * away, or the empty string. Needed because the ledger is lost when the last cluster node goes
+   * down. The remote node still has its claim, and its probe's entry has the parameters of the
+   * resource's start.
    */
   private String digestOfSource(Claim claim) {
     return present.nodes().stream()

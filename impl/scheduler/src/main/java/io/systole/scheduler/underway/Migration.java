@@ -30,7 +30,7 @@ public record Migration(
     ImmutableList<LedgerEntry> entries,
     Digests.Change change) {
 
-  /** The migrations in the ledger, each with the stops and reloads on its source and target. */
+  /** The migrations in the ledger. Each includes its stops and reloads on source and target. */
   static List<Migration> among(LedgerView underWay) {
     Map<List<String>, Migration> found = new LinkedHashMap<>();
     for (LedgerEntry first : underWay.entries()) {
@@ -74,7 +74,7 @@ public record Migration(
         .isPresent();
   }
 
-  /** Whether the resource has arrived, but cannot be stopped on a source in maintenance. */
+  /** Whether the resource has arrived, but maintenance prevents its stop on the source. */
   boolean isHalted(LedgerView underWay) {
     return hasArrived()
         && entry(Task.STOP).isEmpty()
@@ -97,8 +97,8 @@ public record Migration(
   }
 
   /**
-   * Whether the source reports that it may still hold the resource after {@code migrate_to}. After
-   * a new connection, a source can report nothing more exact.
+   * Whether the source reports that it may still hold the resource after {@code migrate_to}. A
+   * remote source that was reconnected can report nothing more exact.
    */
   private boolean mayHaveStayed(LedgerView underWay) {
     return entry(Task.MIGRATE_TO).filter(to -> to.stage() == LedgerEntry.Stage.DONE).isPresent()
@@ -110,9 +110,9 @@ public record Migration(
   }
 
   /**
-   * Whether to ignore this migration's entries and plan from the histories alone. That is so if an
-   * operation after the arrival has failed, or if an administrator or a DC without a ledger has
-   * acted on the resource since.
+   * Whether to ignore this migration's entries, and plan from the histories alone. True if an
+   * operation has failed after the arrival, or if an administrator or a DC without a ledger has
+   * since acted on the resource.
    */
   boolean isLeftToHistory(LedgerView underWay) {
     if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == LedgerEntry.Stage.LOST)) {

@@ -25,12 +25,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The claims that neither the histories nor the ledger's entries explain. The ledger refuses to
- * activate the resource elsewhere, so a plan has to end or confirm each claim first.
+ * The claims that match neither a history nor an entry of the ledger. The ledger refuses to
+ * activate a claimed resource on another node, so a plan has to end or confirm each claim first.
  *
  * @param probed the claims for which a probe is planned
- * @param possiblyActive the claims that count as active, so that they are stopped or their node is
- *     fenced
+ * @param possiblyActive the claims whose resources count as active, and so are stopped or fenced
  * @param unheard the remote nodes whose claims are known only after the next connection
  */
 public record OpenClaims(
@@ -39,7 +38,7 @@ public record OpenClaims(
   /**
    * A claim with its resource and node.
    *
-   * @param refuted whether the node's history has results for the resource; the plan ignores them
+   * @param refuted whether the node's history has results for the resource, which the plan ignores
    */
   public record Open(Claim claim, Resource resource, Node node, boolean refuted) {}
 
@@ -57,7 +56,7 @@ public record OpenClaims(
     for (Claim claim : claims) {
       open.put(place(claim.resource(), claim.node()), claim);
     }
-    // Add a claim on each migration's source: an operation there proves the migration's end.
+    // Add a claim on each migration's source, so a call there proves that the migration ended.
     for (Claim claim : claims) {
       claim
           .sender()
@@ -68,14 +67,14 @@ public record OpenClaims(
                 Claim.of(claim.resource(), source, Claim.Role.LEFT, ""));
           });
     }
-    // Mark the sources: if maintenance prevents the stop there, only a probe can end the claim.
+    // If maintenance prevents the stop on a migration's source, a probe must end its claim.
     underWay.migrations().forEach(one -> senders.add(place(one.resource(), one.source())));
     open.keySet().removeAll(planned);
     open.forEach((place, claim) -> all.add(claim, senders.contains(place)));
     return all;
   }
 
-  /** A copy in which the given claims count as active instead of being probed. */
+  /** A copy that treats the resources of the given claims as active, and does not probe them. */
   public OpenClaims assumingActive(List<Open> more) {
     return new OpenClaims(
         underWay,
@@ -85,8 +84,7 @@ public record OpenClaims(
   }
 
   /**
-   * Claims that make the plan repeat each probe that found nothing while a forgotten migration may
-   * still have been under way.
+   * One claim for each of the {@code earlyProbes} that has ended, so that the probe is repeated.
    */
   private static Stream<Claim> unproven(LedgerView underWay) {
     return underWay.earlyProbes().stream()
@@ -152,14 +150,14 @@ public record OpenClaims(
     }
     Open open = new Open(claim, resource.get(), node, ObservedRole.last(history).isPresent());
     if (underWay.isDown(claim.node())) {
-      // The node is down. Skip a migration's target: a fencing does not end that claim while the
-      // migration may still reach it.
+      // The node is down. Skip a migration's target, where the claim outlasts a fencing as long as
+      // the migration may still arrive.
       if (resource.get().needsFencing() && claim.sender().isEmpty()) {
         possiblyActive.add(open);
       }
     } else if (node.isMember() && node.unclean()) {
-      // The fencing will end the claim. But the other instances of a clone are notified of that
-      // only if this instance counts as active.
+      // The fencing will end the claim. But a clone's other instances are notified of this
+      // instance's stop only if this instance counts as active.
       if (resource.get().top().notifies()) {
         possiblyActive.add(open);
       }
@@ -174,9 +172,8 @@ public record OpenClaims(
   }
 
   /**
-   * Whether a running operation may erase the evidence for a claim. The evidence can be the history
-   * on a migration's source, and the operation may replace that history or stop the source's
-   * machine.
+   * Whether a running operation may erase the history that confirms a claim, such as the history on
+   * a migration's source. The operation may replace that history, or stop the source's machine.
    */
   private boolean mayLoseWitness(Claim claim) {
     Stream<String> machine =
@@ -189,8 +186,9 @@ public record OpenClaims(
   }
 
   /**
-   * Whether the history ends with a successful {@code migrate_to} that the claim does not reflect,
-   * as after a restart of all nodes. The ledger would refuse the rest of that migration.
+   * Whether the history ends with a successful {@code migrate_to}, while the claim does not show
+   * that the resource has left, as after a restart of all nodes. The ledger would refuse to
+   * complete that migration.
    */
   private static boolean hasSentUnseen(Claim claim, Element history) {
     return claim.role() != Claim.Role.LEFT
@@ -210,14 +208,15 @@ public record OpenClaims(
         .isPresent();
   }
 
-  /** Adds a claim that a failure has left, unless the recovery from that failure ends it. */
+  /** Adds the claim of a failed resource, unless the plan's recovery ends the claim anyway. */
   private void addFailed(Open open, Element history) {
     OperationRecord last = ObservedRole.last(history).orElseThrow();
     Optional<Resource> active =
         underWay.subjects().named(open.claim.resource()).stream()
             .filter(one -> one.status().running().contains(open.node))
             .findFirst();
-    // Skip what the plan recovers anyway. A migration whose failure has expired is not recovered.
+    // Skip a resource that the plan recovers anyway. The plan does not recover a migration whose
+    // failure has expired.
     if ((last.task().migrates() && (last.isAsExpected() || active.isPresent()))
         || active.filter(one -> one.status().managed() && one.status().stopFirst()).isPresent()) {
       return;
@@ -247,8 +246,8 @@ public record OpenClaims(
   }
 
   /**
-   * Whether to resolve a claim by a probe. False if the history ends with a failure or a migration:
-   * a probe would hide that, and the plan has its own recovery for it.
+   * Whether a probe should resolve a claim. False if the history ends with a failure or a
+   * migration: the probe would overwrite that entry, from which the plan derives a recovery.
    */
   private static boolean asksForProbe(LedgerView underWay, Open open, Element history) {
     ClusterState present = underWay.present();

@@ -7,8 +7,8 @@ import io.systole.kernel.Task;
 import java.util.List;
 
 /**
- * A resource that may be active on nodes whose histories do not show that. It has to be stopped
- * there before it becomes active anywhere.
+ * A resource that may be active on some nodes, although their histories do not show it as active.
+ * The resource must be stopped on these nodes before it is activated anywhere.
  *
  * @param entries the operations whose effect is not known, and the demotions and stops that were
  *     ordered since
@@ -25,7 +25,7 @@ public record PossiblyActive(ImmutableList<NodeName> nodes, ImmutableList<Ledger
             .noneMatch(one -> one.call().is(Task.DEMOTE) && !underWay.hasUnknownOutcome(one));
   }
 
-  /** The nodes that are not down, and where no stop has a result or is sure to get one. */
+  /** The nodes that still need a stop: they are not down, and no stop has ended or is running. */
   public List<NodeName> openNodes(LedgerView underWay) {
     return nodes.stream()
         .filter(node -> !underWay.isDown(node) && !isCleared(underWay, node))
@@ -38,7 +38,7 @@ public record PossiblyActive(ImmutableList<NodeName> nodes, ImmutableList<Ledger
         .toList();
   }
 
-  /** Whether all the operations have ended and the node has no claim left, as after a fencing. */
+  /** Whether all {@code entries} have ended and the node has no claim, as after a fencing. */
   private boolean isCleared(LedgerView underWay, NodeName node) {
     return underWay.hasClaims()
         && entries.stream().noneMatch(LedgerEntry::isOpen)

@@ -37,12 +37,12 @@ public final class Projection {
   private final Table<String, String, Change> changes =
       Tables.newCustomTable(new LinkedHashMap<>(), LinkedHashMap::new);
 
-  /** The nodes whose {@code node_fenced} mark is dropped, since a resource may be active there. */
+  /** The nodes that lose the attribute {@code node_fenced}, as a resource may be active there. */
   private final Set<String> unfenced = new LinkedHashSet<>();
 
   private record Change(LedgerEntry.Call call, Function<Element, Element> ofHistory) {}
 
-  /** The parameters that a running start or promotion is assumed to have. */
+  /** Whether a running start or promotion counts with the current or the ordered parameters. */
   public enum Parameters {
     AS_CONFIGURED,
     AS_ORDERED
@@ -121,7 +121,7 @@ public final class Projection {
                 history.children().size() - 1, history.children().getLast().with(name, value)));
   }
 
-  /** Gives a history the agent of the start, since the agent may have changed. */
+  /** Sets a history's agent to the agent that the start uses, which may be a new agent. */
   private static Element withAgent(Element history, LedgerEntry.Call start) {
     return history.without("provider").toBuilder()
         .attributes(StatusHistories.empty(start).attributes())
@@ -195,9 +195,9 @@ public final class Projection {
   }
 
   /**
-   * A history after a successful task. The entries of monitors are removed, since a change of the
-   * role ends them. A demotion keeps the previous operation's entry, which proves that the resource
-   * has recovered from an older failure.
+   * A history as it will be after a successful task. The monitors' entries are removed, since a
+   * change of the role ends the monitors. A demotion keeps the previous operation's entry, as proof
+   * that the resource has recovered from an older failure.
    */
   private Element after(Element history, Task task, NodeName node) {
     return history
@@ -227,7 +227,7 @@ public final class Projection {
         .build();
   }
 
-  /** Queues a change of a history. Its pending entries are dropped, since the ledger has them. */
+  /** Queues a change of a history. Pending entries are dropped: the ledger has their calls. */
   private void change(LedgerEntry.Call call, NodeName node, UnaryOperator<Element> change) {
     String name = underWay.subjects().node(node).name();
     Change earlier = changes.get(name, call.resource());

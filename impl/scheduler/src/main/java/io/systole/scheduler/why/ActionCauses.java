@@ -126,7 +126,7 @@ public final class ActionCauses {
   }
 
   private Optional<String> missingPrimary(Resource resource) {
-    // A resource with its own obstacle on every node is the cause, so blame no primary.
+    // If every node has an obstacle for the resource itself, do not blame a primary.
     if (candidates(resource).allMatch(node -> obstacle(resource, node).isPresent())) {
       return Optional.empty();
     }

@@ -47,7 +47,6 @@ final class ReasonText {
     };
   }
 
-  /** Describes an action that belongs to no resource. */
   private static String stepOfCluster(String operation) {
     return switch (Task.of(operation)) {
       case FENCE -> "the fencing or unfencing of a node";

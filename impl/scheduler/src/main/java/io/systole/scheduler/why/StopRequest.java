@@ -21,7 +21,6 @@ enum StopRequest {
     this.clause = clause;
   }
 
-  /** The stop requests that apply to a resource. */
   static List<StopRequest> of(Plan plan, Resource resource) {
     List<StopRequest> found = new ArrayList<>();
     if (resource.meta("target-role").flatMap(Role::parse).equals(Optional.of(Role.STOPPED))) {
