@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The kind of writer that changes the configuration. The client states its own kind, so the kind
- * grants no right. See docs/adr/0067.
+ * The kind of writer that changes the configuration. Each client declares its own kind, so a kind
+ * must not grant any rights. See docs/adr/0067.
  */
 public sealed interface Author {
 
-  /** The kinds of author that need no further data, such as the id of a resource. */
+  /** The authors that have no fields, unlike an agent, a program or a command. */
   enum Simple implements Author {
     /** An administrator who uses Systole's own commands, the console or the API. */
     ADMINISTRATOR,
@@ -27,10 +27,10 @@ public sealed interface Author {
   record Program(String name) implements Author {}
 
   /**
-   * A running command that makes a temporary change.
+   * A running command that makes a temporary change, such as a ban.
    *
-   * @param node the node of the CIB manager that the command is connected to; empty in a request
-   * @param connection an id that this node never gives to another connection; empty in a request
+   * @param node the node whose CIB manager the command is connected to; empty in a request
+   * @param connection the id of that connection, which is never reused; empty in a request
    * @param target the node without which the change is pointless; empty if there is none
    */
   record Command(String node, String connection, String target) implements Author {}

@@ -39,12 +39,12 @@ public enum CibSection {
     return tag;
   }
 
-  /** The section of that name; the empty string names {@link #WHOLE}. */
+  /** The section whose element is named {@code tag}; {@link #WHOLE} for an empty tag. */
   public static Optional<CibSection> of(String tag) {
     return Optional.ofNullable(BY_TAG.get(tag));
   }
 
-  /** The names that {@link #of} knows, for messages. */
+  /** The section names that {@link #of} accepts, as a list for error messages. */
   public static String known() {
     return String.join(", ", BY_TAG.tailMap("a").keySet());
   }

@@ -65,12 +65,10 @@ public record CibVersion(long adminEpoch, long epoch, long numUpdates)
         .with("num_updates", Long.toString(numUpdates));
   }
 
-  /** The version after a change of the configuration. */
   public CibVersion afterConfigurationChange() {
     return new CibVersion(adminEpoch, epoch + 1, 0);
   }
 
-  /** The version after a change of the status alone. */
   public CibVersion afterStatusChange() {
     return new CibVersion(adminEpoch, epoch, numUpdates + 1);
   }

@@ -22,7 +22,7 @@ public record NodeState(Element element) {
   /** The child that has the node's transient attributes. */
   public static final String TRANSIENT = "transient_attributes";
 
-  /** Returned by {@link #memberSince} and {@link #controllerSince} for a missing attribute. */
+  /** Returned by {@link #memberSince} and {@link #controllerSince} if the attribute is unset. */
   public static final long NOT_TOLD = -1;
 
   /** The name of the {@code <node_state>} attribute that {@link #fault} reads. */
@@ -43,7 +43,7 @@ public record NodeState(Element element) {
   /** The transient attribute that names the configurations that a node has set aside. */
   public static final String SET_ASIDE = "#set-aside";
 
-  /** The attribute of the DC's {@code <node_state>} with the reason it refuses CIB changes. */
+  /** The {@code <node_state>} attribute in which the DC explains why it refuses CIB changes. */
   public static final String OBSTACLE = "systole_obstacle";
 
   /** The attribute with advice on how to remove the problem in {@link #OBSTACLE}. */

@@ -7,7 +7,7 @@ import java.util.Optional;
  *
  * <p>An agent sets the <i>score</i>, {@code master-RSC}, which is usually lost when the node's
  * daemons stop. If a probe finds a promoted instance without a score, the DC sets the <i>hold</i>,
- * {@code #hold-RSC}. It replaces the missing score until somebody sets or deletes the score.
+ * {@code #hold-RSC}. The hold stands in for the score until somebody sets or deletes the score.
  */
 public final class PromotionAttributes {
 

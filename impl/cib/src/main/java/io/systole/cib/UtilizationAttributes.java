@@ -1,9 +1,8 @@
 package io.systole.cib;
 
 /**
- * Names of the transient attributes that hold a node's utilization. The attribute managers mark
- * these names with a prefix; the CIB stores them without the prefix, in a {@code <utilization>}
- * set.
+ * Maps the names of transient utilization attributes. The attribute managers use a prefix, as in
+ * {@code #utilization-cores}; the CIB stores {@code cores} in a {@code <utilization>} set.
  */
 public final class UtilizationAttributes {
 
@@ -21,7 +20,7 @@ public final class UtilizationAttributes {
     return attribute.startsWith(PREFIX) ? "utilization" : "instance_attributes";
   }
 
-  /** The name of an attribute within its set. */
+  /** The name that the CIB stores for an attribute: without the utilization prefix. */
   public static String nameInSet(String attribute) {
     return attribute.startsWith(PREFIX) ? attribute.substring(PREFIX.length()) : attribute;
   }

@@ -1,6 +1,6 @@
 package io.systole.kernel;
 
-/** The cause of a step. With {@link MessageId}s, it puts traced steps in order without clocks. */
+/** The cause of a step. Causes with a {@link MessageId} order traced steps without clocks. */
 public sealed interface Cause {
 
   /** The step's event is the arrival of this message. */

@@ -21,7 +21,6 @@ public final class Draft<S, F> {
     this.state = before;
   }
 
-  /** The state so far. */
   public S state() {
     return state;
   }
@@ -34,7 +33,7 @@ public final class Draft<S, F> {
     effects.add(effect);
   }
 
-  /** Refuses the event. A guard calls this before anything has changed. */
+  /** Refuses the event. Call this before setting a state or emitting an effect. */
   public void refuse(Refusal reason) {
     refusal = Optional.of(reason);
   }

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The conditions that every state of a machine must meet. Each protocol keeps its invariants in one
- * class, one condition per line, named as in its specification.
+ * The conditions that every state of a machine must meet. Each protocol lists its invariants in one
+ * class, one per line, under the names that the protocol's specification uses.
  */
 public final class Invariants<S> {
 
@@ -42,11 +42,11 @@ public final class Invariants<S> {
   }
 
   /**
-   * Adds conditions for a state with many like parts, such as the entries of a map. After a step,
-   * they are checked only on the parts that have changed.
+   * Adds conditions on each of a state's many similar parts, such as the entries of a map. After a
+   * step, these conditions are checked only on the parts that have changed.
    *
-   * @param changed a function of the states before and after a step; it returns the later state
-   *     without the parts that cannot have broken a condition
+   * @param changed maps the states before and after a step to the later state, reduced to the parts
+   *     that may have broken a condition
    */
   public Invariants<S> andOfEachPart(BinaryOperator<S> changed, List<Invariant<S>> conditions) {
     return new Invariants<>(all, ImmutableList.copyOf(conditions), changed);
@@ -57,8 +57,8 @@ public final class Invariants<S> {
   }
 
   /**
-   * A condition on one part of a state. It is skipped after a step that leaves the part the
-   * identical object.
+   * A condition on one part of a state. The check is skipped if the part is the same object before
+   * and after a step.
    */
   public static <S, P> Invariant<S> invariant(
       String name, Function<S, P> part, Predicate<P> holds) {
@@ -77,8 +77,8 @@ public final class Invariants<S> {
   }
 
   /**
-   * The invariants that {@code state} breaks. Only what differs from {@code good}, the valid state
-   * before the step, is checked.
+   * The invariants that {@code state} breaks after a step from the valid state {@code good}. Only
+   * the parts that differ between the two states are checked.
    */
   @SuppressWarnings("ReferenceEquality") // to compare values would cost what is to be saved
   public ImmutableList<String> brokenSince(S good, S state) {

@@ -4,7 +4,7 @@ package io.systole.kernel;
  * Identifies a message by the step that sent it.
  *
  * @param node the sending node
- * @param incarnation the run of the sending process, so that a restart never repeats an id
+ * @param incarnation differs for each start of the sending process, so that ids never repeat
  * @param seq the sending step's number on that node
  * @param index the message's position among the messages of that step, from 0
  */

@@ -51,8 +51,8 @@ public record NodeName(String value) implements Comparable<NodeName> {
   }
 
   /**
-   * Whether the name is a valid host name, and so is safe to pass to programs such as ssh. These
-   * would take {@code -x} for an option and {@code a@b} for a user.
+   * Whether the name is a valid host name, and so is safe to pass to programs such as ssh. For
+   * example, ssh would read {@code -x} as an option, and {@code a@b} as user and host.
    */
   public boolean isHostName() {
     for (int i = 0; i < value.length(); i++) {

@@ -6,6 +6,6 @@ package io.systole.kernel;
  */
 public interface Refusal {
 
-  /** The name of the reason, as in the specification. */
+  /** The name that the protocol's specification gives this refusal. */
   String name();
 }

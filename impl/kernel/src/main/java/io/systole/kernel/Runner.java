@@ -79,7 +79,7 @@ public final class Runner<S, E, F> {
     return new Result<>(step, sends);
   }
 
-  /** Runs the machine. For a composed machine, this also traces the steps of its parts. */
+  /** Computes one step. For a composed machine, the steps of the inner machines are traced too. */
   @SuppressWarnings("ReferenceEquality") // whether anybody listens
   private Step<S, F> take(S pre, E event) {
     return trace != Trace.NONE && machine instanceof ComposedMachine<S, E, F> composed

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param state the state after the step
  * @param effects the effects for the shell, in order; see {@link Durable} for the guarantees
- * @param refusal why the event was not allowed; present only if nothing else happened
+ * @param refusal why the event was refused; the step then has no effects and keeps the state
  */
 public record Step<S, F>(S state, ImmutableList<F> effects, Optional<Refusal> refusal) {
 
@@ -19,14 +19,14 @@ public record Step<S, F>(S state, ImmutableList<F> effects, Optional<Refusal> re
     }
   }
 
-  /** The event changed the state and asks for {@code effects}. */
+  /** A step that accepts the event, leads to {@code state} and has {@code effects}. */
   @SafeVarargs
   @SuppressWarnings("varargs")
   public static <S, F> Step<S, F> to(S state, F... effects) {
     return new Step<>(state, ImmutableList.copyOf(effects), Optional.empty());
   }
 
-  /** The event changed the state and asks for {@code effects}. */
+  /** A step that accepts the event, leads to {@code state} and has {@code effects}. */
   public static <S, F> Step<S, F> to(S state, Iterable<? extends F> effects) {
     return new Step<>(state, ImmutableList.copyOf(effects), Optional.empty());
   }

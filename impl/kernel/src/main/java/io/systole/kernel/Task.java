@@ -5,11 +5,11 @@ import com.google.common.collect.Maps;
 import java.util.Arrays;
 
 /**
- * The kind of an operation, or of another action of a plan. Code uses this enum. The name as text
- * appears only in the CIB, in graphs, in messages and in the call of an agent.
+ * The kind of an operation, or of another action of a plan. A task is written as text only in the
+ * CIB, in graphs, in messages and in the call of an agent; all other code uses this enum.
  *
- * <p>A configuration may have operations with any name. Their task is {@link #OTHER}, so a record
- * that can hold such an operation keeps the name too.
+ * <p>A configuration may define operations with any name. Unknown names map to {@link #OTHER}, so a
+ * record that can hold such an operation stores the name as well as the task.
  */
 public enum Task {
   START("start"),

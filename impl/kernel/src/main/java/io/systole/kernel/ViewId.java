@@ -6,10 +6,10 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Identifies a view. Two views that differ in anything have different ids, on whichever side of a
- * partition they arose.
+ * Identifies a view. Different views have different ids, even on opposite sides of a partition.
  *
- * @param number grows from view to view within an era, as long as a process stays in its group
+ * @param number grows from view to view until it overflows, as long as the daemon stays in its
+ *     group
  * @param creator the node that formed the view, which distinguishes the sides of a partition
  * @param era how often the number has overflowed a {@code long}. Only Corosync's 64-bit ring
  *     sequence can get that large
@@ -24,7 +24,7 @@ public record ViewId(long number, NodeName creator, @OmittedIfEmpty long era)
 
   private static final int NUMBER_BITS = Long.SIZE - 1;
 
-  /** The maximum length of a text for {@code parse}, which holds both era and number. */
+  /** The most digits that {@code parse} accepts. The digits encode both era and number. */
   private static final int MAX_DIGITS = 37;
 
   /** An id whose number has never overflowed, so that its {@code era} is 0. */

@@ -51,11 +51,11 @@ public final class Accounts {
   /** The C functions for group membership ({@code grp.h}) that jnr-posix does not offer. */
   public interface MembershipLibrary {
 
-    /** See getgrouplist(3). */
+    /** Lists the ids of a user's groups; see getgrouplist(3). */
     int getgrouplist(CharSequence user, int group, int[] groups, IntByReference count);
   }
 
-  /** Loaded when memberships are first asked for. */
+  /** Holds the library, so that it is loaded only at the first lookup of a user's groups. */
   private static final class Memberships {
 
     static final MembershipLibrary LIBRARY =
@@ -65,7 +65,7 @@ public final class Accounts {
   }
 
   /**
-   * The user of that name, if there is one.
+   * Looks up a user by name; empty if there is no such user.
    *
    * @throws PosixException if the lookup fails, or jnr-posix can't be loaded
    */
@@ -74,7 +74,7 @@ public final class Accounts {
   }
 
   /**
-   * The group of that name, if there is one.
+   * Looks up a group by name; empty if there is no such group.
    *
    * @throws PosixException if the lookup fails, or jnr-posix can't be loaded
    */
@@ -106,7 +106,7 @@ public final class Accounts {
     IntByReference count = new IntByReference(USUAL_GROUPS);
     int[] numbers = new int[USUAL_GROUPS];
     while (Memberships.LIBRARY.getgrouplist(user.name(), (int) user.group(), numbers, count) < 0) {
-      // The call returns the number of groups, which may change before the next call.
+      // The array was too small, and count has the needed size. The size may grow again, so loop.
       if (count.intValue() <= numbers.length || count.intValue() > MAX_GROUPS) {
         throw new PosixException(
             "the groups of user '" + user.name() + "' can't be listed",
@@ -118,8 +118,8 @@ public final class Accounts {
   }
 
   /**
-   * Looks up an entry. The C library returns it in memory that its next lookup overwrites, so one
-   * thread at a time looks up and copies.
+   * Looks up a user or group, and copies the result. The method is synchronized because the C
+   * library overwrites the result at the next lookup.
    */
   private static synchronized <N, T> Optional<T> find(
       String what, Function<POSIX, @Nullable N> lookup, Function<N, T> copy) throws PosixException {

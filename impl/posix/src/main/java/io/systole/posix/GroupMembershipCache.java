@@ -12,11 +12,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
 /**
- * Looks up and caches the groups of users. An answer of the system is used for {@link #KEPT}, so a
- * new member of a group is recognized after that time at the latest.
+ * Looks up and caches the groups of users. A result is cached for {@link #KEPT}, so a new member of
+ * a group is recognized after that time at the latest.
  *
- * <p>Lookups run on a separate thread. The first lookup loads a library, and a directory service
- * may not answer at all. Neither may block callers that need no lookup.
+ * <p>Lookups run on a separate thread, because the first lookup loads a library and a directory
+ * service may hang. Such delays must not block callers that need no lookup.
  */
 public final class GroupMembershipCache {
 
@@ -50,7 +50,7 @@ public final class GroupMembershipCache {
      */
     record Known(ImmutableSortedSet<String> names) implements Groups {}
 
-    /** The lookup has failed. A caller whose decision depends on the groups must refuse. */
+    /** The lookup has failed. A caller must deny any request that depends on the groups. */
     record Unknown(String reason) implements Groups {}
   }
 

@@ -5,15 +5,15 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Ends a process that can't go on. A process that has lost an essential thread would stay alive and
- * do nothing, and so would not be restarted.
+ * Ends a process that can't go on. Otherwise a process that has lost an essential thread would stay
+ * alive without doing any work, and would not be restarted.
  */
 public final class Halt {
   private Halt() {}
 
   /**
-   * Runs {@code lastWords}, then halts the JVM even if that has thrown. Halting works when no
-   * thread, memory or disk space is left.
+   * Runs {@code lastWords}, then halts the JVM even if {@code lastWords} throws. Halting works even
+   * when no thread, memory or disk space is left.
    */
   public static void after(Runnable lastWords, int status) {
     try {
@@ -24,8 +24,8 @@ public final class Halt {
   }
 
   /**
-   * Passes each exception that ends a thread to {@code fatal}. A bug in a virtual thread is only
-   * logged: that thread serves one peer, whose input must not end the process.
+   * Passes each uncaught exception to {@code fatal}. A bug in a virtual thread is only logged,
+   * because a virtual thread serves one peer, and a peer's input must not end the process.
    */
   public static void onUncaught(Consumer<Throwable> fatal) {
     Thread.setDefaultUncaughtExceptionHandler((thread, cause) -> {

@@ -4,8 +4,8 @@ import jnr.posix.POSIX;
 import jnr.posix.POSIXFactory;
 
 /**
- * The single instance of jnr-posix. Loading it takes longer than the whole rest of a command, so
- * this class must not be initialized before the first call that needs it.
+ * Holds the single instance of jnr-posix. Loading jnr-posix takes longer than all other work of a
+ * command, so this class must not be initialized until jnr-posix is really needed.
  */
 final class JnrPosix {
 
@@ -13,7 +13,7 @@ final class JnrPosix {
 
   private JnrPosix() {}
 
-  /** The outcome of loading. A failure is not retried, since jnr-ffi also remembers it. */
+  /** The result of loading jnr-posix. A failure is final, because jnr-ffi caches the failure. */
   private sealed interface Loading {
     record Loaded(POSIX posix) implements Loading {}
 

@@ -16,7 +16,7 @@ public final class Library {
 
   private static final Linker LINKER = Linker.nativeLinker();
 
-  /** Finds a library by the name that the loader knows it by. */
+  /** Finds a library by its name for the dynamic loader. */
   private static final BiFunction<String, Arena, SymbolLookup> LOADER = SymbolLookup::libraryLookup;
 
   private final String name;
@@ -78,9 +78,7 @@ public final class Library {
                 "the library " + name + " has no " + symbol + "; " + remedy, null));
   }
 
-  /**
-   * Returns the exception for a failed invocation. C functions do not throw, so this is a defect.
-   */
+  /** Wraps an exception from calling C. C functions do not throw, so the cause is a bug. */
   public static IllegalStateException broken(String function, Throwable cause) {
     return new IllegalStateException(function + " can't be called", cause);
   }

@@ -1,13 +1,13 @@
 package io.systole.posix;
 
-/** Keeps the memory of this process from being swapped out. Children do not inherit that. */
+/** Keeps the memory of this process from being swapped out. Child processes are not affected. */
 public final class MemoryLock {
   /** With the value {@code yes}, daemons lock their memory. */
   public static final String VARIABLE = "SYSTOLE_LOCK_MEMORY";
 
   /**
-   * Flags of mlockall: MCL_CURRENT, MCL_FUTURE and MCL_ONFAULT. With the last one, a page is locked
-   * only once it is used. A JVM reserves far more memory than it uses.
+   * Flags of mlockall: MCL_CURRENT, MCL_FUTURE and MCL_ONFAULT. MCL_ONFAULT locks a page only once
+   * the page is used, because a JVM reserves far more memory than it uses.
    */
   private static final int USED_PAGES = 1 | 2 | 4;
 

@@ -11,8 +11,8 @@ import java.util.Arrays;
 
 /**
  * Calls C functions that return an {@code int} and take up to six numbers or pointers. On 64-bit
- * machines each argument is passed in a register, so all such functions share one stub. Linking a
- * stub per signature would delay the start of each daemon.
+ * machines each argument is passed in a register, so one method handle fits all these functions.
+ * Linking a separate handle for each signature would delay the start of each daemon.
  */
 @SuppressWarnings("restricted") // calling C is what it is for
 public final class NativeIntCall {

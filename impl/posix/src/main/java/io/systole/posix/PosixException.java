@@ -22,7 +22,7 @@ public final class PosixException extends IOException {
     this.remedy = remedy;
   }
 
-  /** Returns the failed operation and its cause. */
+  /** The message without the remedy: which operation failed, and why. */
   public String reason() {
     return reason;
   }

@@ -79,8 +79,8 @@ public final class PrivateFiles {
   }
 
   /**
-   * Overwrites a document in place, for a caller that holds the file open. The file is first padded
-   * with white space to the new size, so that a full disk leaves the old document intact.
+   * Overwrites a document in place, for a caller that holds the file open. The file is first grown
+   * to the new size by appending spaces, so that a full disk leaves the old document intact.
    */
   public static void overwrite(Path file, String document) throws IOException {
     byte[] bytes = document.getBytes(StandardCharsets.UTF_8);
@@ -122,7 +122,7 @@ public final class PrivateFiles {
     }
   }
 
-  /** As {@link #folder}, and the folders that it makes survive a loss of power. */
+  /** Like {@link #folder}, but syncs the new folders, so that they survive a loss of power. */
   public static void durableFolder(Path folder) throws IOException {
     Path above = folder.toAbsolutePath().getParent();
     if (above != null && !Files.isDirectory(folder)) {
@@ -167,7 +167,7 @@ public final class PrivateFiles {
       view.setOwner(old.owner());
       view.setGroup(old.group());
     } catch (IOException onlyRootMayGiveFilesAway) {
-      // The old group could not be set, so its rights must not pass to another group.
+      // The new file may have a different group, which must not get the old group's rights.
       mode = Sets.difference(mode, OF_GROUP);
     }
     view.setPermissions(mode);
@@ -195,10 +195,7 @@ public final class PrivateFiles {
     keep(file, READ_ONLY);
   }
 
-  /**
-   * If everyone can read or change a file, describes that and names the command that corrects it.
-   * Otherwise empty.
-   */
+  /** A warning with a chmod command, if all users can read or change the file; otherwise empty. */
   public static Optional<String> exposure(Path file) throws IOException {
     Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
     boolean read = mode.contains(PosixFilePermission.OTHERS_READ);

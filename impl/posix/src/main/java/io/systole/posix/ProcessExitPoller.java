@@ -90,8 +90,8 @@ public final class ProcessExitPoller<K> {
   }
 
   /**
-   * Waits until watched processes end, stops watching them, and returns their keys. It may return
-   * early with an empty list.
+   * Waits until at least one watched process ends. Returns the keys of the ended processes, and
+   * stops watching them. The wait may end early, with an empty list.
    *
    * @param timeoutMillis the longest wait; negative to wait until a process ends or {@link #wake}
    */

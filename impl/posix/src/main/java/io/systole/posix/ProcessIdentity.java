@@ -18,9 +18,9 @@ public record ProcessIdentity(long pid, long startTicks, String boot) {
   private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
 
   /**
-   * The process that has this number now.
+   * The identity of the process that currently has the id {@code pid}.
    *
-   * @return empty if there is none
+   * @return empty if there is no such process
    * @throws IOException if {@code /proc} can't be read
    */
   public static Optional<ProcessIdentity> of(long pid) throws IOException {

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 
 /**
  * Replaces the running program with another in the same process (execv). The constructor loads all
- * that this needs, since the running program's files may be replaced before the call.
+ * code needed for execv, because the running program's files may be replaced afterwards.
  */
 @SuppressWarnings("restricted") // calling C is what it is for
 public final class ProcessReplacement {

@@ -66,7 +66,7 @@ public record ProcessStatus(
     return Splitter.on(' ').splitToList(line.substring(line.lastIndexOf(')') + 2));
   }
 
-  /** Whether the first thread has ended. Others may still run. */
+  /** Whether the main thread has ended. Other threads of the process may still run. */
   public boolean dead() {
     return state == 'Z' || state == 'X';
   }

@@ -23,10 +23,10 @@ public final class Signals {
   }
 
   /**
-   * Kills all processes of a group. It is used on hung agents, often on an overloaded machine, so
-   * it calls C directly: jnr-posix may be slow to load, or fail to load.
+   * Kills all processes of a group, such as a hung agent's. The machine is then often overloaded,
+   * so this method calls C directly: jnr-posix might load slowly, or not at all.
    *
-   * @param leader the process that leads the group, which may have ended
+   * @param leader the id of the group's leader, even if that process has ended
    * @return whether the group has a process that this user may kill
    */
   public static boolean killGroup(long leader) {

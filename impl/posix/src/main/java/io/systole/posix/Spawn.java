@@ -14,15 +14,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Starts a program as the leader of a new session, in the root folder and with an empty input. The
- * JDK needs two helper programs for that, which cost more than a small agent does.
+ * Starts a program as the leader of a new session, in the root folder and with an empty input. With
+ * the JDK this would take two helper programs, which cost more than running a small agent.
  */
 public final class Spawn {
   private static final boolean POSSIBLE = SpawnCalls.exist();
 
   private static final int O_CLOEXEC = 0x80000;
 
-  /** POSIX_SPAWN_SETSID and POSIX_SPAWN_SETSIGMASK: a new session, and no blocked signals. */
+  /** POSIX_SPAWN_SETSID (start a new session) and POSIX_SPAWN_SETSIGMASK (block no signals). */
   private static final int FLAGS = 0x80 | 0x08;
 
   /** An upper bound for the size of each of the two structures of {@code posix_spawn}. */

@@ -56,7 +56,7 @@ enum SpawnCalls {
     return SYSCALL.call(PIDFD_OPEN, pid);
   }
 
-  /** Whether a descriptor has become readable in time. A signal may end the wait early. */
+  /** Waits for a descriptor to become readable. False after the timeout, or after a signal. */
   static boolean isReadable(int descriptor, int timeoutMillis) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment wanted = arena.allocate(JAVA_LONG);

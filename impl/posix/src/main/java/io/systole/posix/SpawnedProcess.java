@@ -18,7 +18,7 @@ final class SpawnedProcess extends Process {
   private static final int SIGKILL = 9;
   private static final int SIGNAL_BITS = 0x7f;
 
-  /** Reported if other code has reaped the child, so its exit code is lost. It must not be 0. */
+  /** The exit code to report if other code has reaped the child. Not 0, which means success. */
   private static final int UNKNOWN_STATUS = 255;
 
   /** A wait checks for an interrupt at least this often. */
@@ -70,7 +70,7 @@ final class SpawnedProcess extends Process {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      // If no descriptor is free, the poll below only sleeps.
+      // If no file descriptor is free, openProcess fails and isReadable just sleeps.
       int end = SpawnCalls.openProcess(pid);
       boolean _ =
           SpawnCalls.isReadable(
@@ -108,7 +108,7 @@ final class SpawnedProcess extends Process {
     return false;
   }
 
-  /** Kills the process; its output stays readable. The id cannot be reused before the reaping. */
+  /** Kills the process; its output stays readable. An unreaped child's pid cannot be reused. */
   @Override
   public synchronized void destroy() {
     if (isAlive()) {

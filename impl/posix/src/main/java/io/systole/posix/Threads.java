@@ -13,9 +13,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Creates the threads of daemons. The kernel refuses a thread when it has no free process id, which
- * any service on the machine can cause. So threads for routine work are created at startup and
- * kept. If a thread for a single request can't be created, the caller can refuse that request.
+ * Creates the threads of daemons. Creating a thread fails when the machine has no free process ids,
+ * and any service on the machine can use them up. So threads for routine work are created at
+ * startup and kept. If a thread for a single request can't be created, the request can be refused.
  */
 public final class Threads {
   private static final int IDLE_SECONDS = 60;
@@ -51,8 +51,8 @@ public final class Threads {
   }
 
   /**
-   * A pool that runs each task at once on its own thread, and always keeps {@code kept} threads. It
-   * throws a {@link RejectedExecutionException} if the system refuses a further thread.
+   * A pool that runs each task at once on its own thread, and always keeps {@code kept} threads. A
+   * task fails with a {@link RejectedExecutionException} if no further thread can be created.
    */
   public static Executor pool(String name, int kept) {
     return pool(named(name), kept);
@@ -71,8 +71,8 @@ public final class Threads {
   }
 
   /**
-   * One thread for rare requests, which ends while it has no task. It rejects a task if the system
-   * has no thread, or while {@code maxWaiting} others wait.
+   * An executor for rare requests, with one thread that ends when idle. A task is rejected if the
+   * thread can't be created, or if {@code maxWaiting} other tasks are waiting.
    */
   public static Executor occasional(String name, int maxWaiting) {
     ThreadPoolExecutor thread =
@@ -117,8 +117,8 @@ public final class Threads {
   }
 
   /**
-   * Starts an executor's threads, and only logs a failure. The caller may be a static initializer,
-   * whose class would be unusable forever after an error.
+   * Starts an executor's threads. A failure is only logged, because the caller may be a static
+   * initializer, and an error there would make its class unusable forever.
    */
   private static <T extends ThreadPoolExecutor> T started(T executor) {
     try {

@@ -16,9 +16,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A watchdog of the kernel: it resets the machine when nothing was written to its device for some
- * time. Opening it, setting its timeout and closing it without the magic character also feed it. A
- * file or a pipe may be used in its place, and has no timeout to set.
+ * A kernel watchdog, which resets the machine unless it is fed in time by a write to its device.
+ * Opening the device, setting the timeout, and closing without the magic character also count as
+ * feeding. A file or a pipe may stand in for the device; no timeout is set then.
  *
  * <p>Source: the kernel's documentation, {@code watchdog-api}.
  */
@@ -27,7 +27,10 @@ public final class WatchdogDevice {
   /** {@code _IOWR('W', 6, int)}: sets the timeout in seconds, and returns the effective value. */
   private static final long WDIOC_SETTIMEOUT = 0xC004_5706L;
 
-  /** {@code _IOR('W', 0, struct watchdog_info)}. PowerPC has another bit for the direction. */
+  /**
+   * {@code _IOR('W', 0, struct watchdog_info)}: reads the driver's options. PowerPC uses a
+   * different bit to mark an ioctl as a read.
+   */
   private static final long WDIOC_GETSUPPORT =
       System.getProperty("os.arch", "").startsWith("ppc") ? 0x4028_5700L : 0x8028_5700L;
 
@@ -70,11 +73,11 @@ public final class WatchdogDevice {
   }
 
   /**
-   * Opens a device, which starts its timer. Opening a pipe blocks until the pipe has a reader.
+   * Opens a watchdog, which starts its timer. If the path is a pipe, this waits for a reader.
    *
    * @param timeout the time after which the device resets the machine, in whole seconds
-   * @throws PosixException if the device is missing, is used by another process, would wait longer
-   *     than {@code timeout}, or would stop at the end of this process
+   * @throws PosixException if the device is missing, is used by another process, supports only a
+   *     longer {@code timeout}, or would stop its timer when this process dies
    */
   public static WatchdogDevice open(Path path, Duration timeout) throws PosixException {
     int descriptor =
@@ -105,7 +108,7 @@ public final class WatchdogDevice {
     write(FOOD);
   }
 
-  /** Stops the timer, unless the driver is configured never to stop ({@code nowayout}). */
+  /** Stops the watchdog's timer, unless the driver is set never to stop ({@code nowayout}). */
   public void disarm() throws PosixException {
     write(MAGIC_CLOSE);
     int _ = call(_ -> (int) CLOSE.invokeExact(descriptor));

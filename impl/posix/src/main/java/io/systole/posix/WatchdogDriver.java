@@ -5,13 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * How the driver of a watchdog treats a close. Nothing here opens the device.
+ * Finds out whether a watchdog's timer stops when the device is closed, without opening it.
  *
  * <p>Source: the kernel's documentation, {@code watchdog-api} and {@code sysfs-class-watchdog}.
  */
 public final class WatchdogDriver {
 
-  /** The flag of a driver whose timer a close stops only if {@code V} was written before. */
+  /** Driver flag: closing the device stops the timer only if {@code V} was written first. */
   public static final int WDIOF_MAGICCLOSE = 0x0100;
 
   private static final Path CLASS = Path.of("/sys/class/watchdog");

@@ -16,7 +16,7 @@ public final class ZstdLibrary {
 
   private ZstdLibrary() {}
 
-  /** To be called before the first use of zstd-jni. Outside of an image it changes nothing. */
+  /** Call this before the first use of zstd-jni. Does nothing outside Systole's runnable image. */
   public static void locate() {
     String home = System.getProperty("systole.home");
     if (home == null || System.getProperty(PROPERTY) != null) {

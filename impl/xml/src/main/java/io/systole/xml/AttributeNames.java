@@ -28,7 +28,7 @@ final class AttributeNames {
     this.table = table;
   }
 
-  /** Names for one element; the array is not copied. */
+  /** Wraps the attribute names of one element, without copying the array. */
   static AttributeNames of(String[] names) {
     return names.length == 0 ? NONE : new AttributeNames(names, NONE.table);
   }
@@ -48,7 +48,7 @@ final class AttributeNames {
     return known;
   }
 
-  /** A list that many elements will share. A long one gets a hash table for its lookups. */
+  /** A list of names for many elements to share. A long list gets a hash table for lookups. */
   static AttributeNames shared(List<String> names) {
     String[] copy = names.toArray(new String[0]);
     return copy.length <= FEW ? of(copy) : new AttributeNames(copy, table(copy));

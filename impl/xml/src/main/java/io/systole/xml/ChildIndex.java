@@ -19,7 +19,7 @@ final class ChildIndex {
     }
   }
 
-  /** Whether both lists have the same names and ids in order, so that one index fits both. */
+  /** Whether two lists of children match in names and ids, so that they can share an index. */
   @SuppressWarnings("ReferenceEquality") // most are the very same, and need no look at their id
   static boolean alike(List<Element> some, List<Element> others) {
     if (some.size() != others.size()) {

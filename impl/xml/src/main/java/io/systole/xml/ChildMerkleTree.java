@@ -59,7 +59,7 @@ final class ChildMerkleTree {
     return level == 0 ? children : Arrays.asList(levels[level - 1]);
   }
 
-  /** Whether a group's members are the same objects as those at its indexes in {@code others}. */
+  /** Whether {@code others} holds the very same objects at the indexes that a group covers. */
   @SuppressWarnings("ReferenceEquality") // equality would compute the digests
   private boolean hasGroupOf(List<?> others, int level, int group) {
     if (level >= levels.length) {
@@ -79,8 +79,8 @@ final class ChildMerkleTree {
   }
 
   /**
-   * The indexes of all children in the groups whose digest differs in {@code others}. Both trees
-   * must have the same number of children.
+   * The indexes of the children that may differ in {@code others}: all children of each group whose
+   * digests differ. Both trees must have the same number of children.
    */
   ImmutableList<Integer> differing(ChildMerkleTree others) {
     ImmutableList.Builder<Integer> places = ImmutableList.builder();

@@ -38,8 +38,8 @@ public final class Element {
   private volatile @Nullable Digest digest;
   private volatile int height;
 
-  // Caches, used only with many children. An edited copy inherits them, and recomputes outdated
-  // digests in the Merkle tree only when it needs them.
+  // Caches for an element with many children. An edited copy of the element inherits the caches,
+  // and recomputes the outdated digests of the Merkle tree on demand.
   private volatile @Nullable ChildMerkleTree many;
   private volatile @Nullable ChildIndex index;
 
@@ -145,7 +145,7 @@ public final class Element {
     return attribute("id", "");
   }
 
-  /** The first child of that name. */
+  /** The first child named {@code childName}. */
   public Optional<Element> child(String childName) {
     for (Element child : children) {
       if (child.name.equals(childName)) {
@@ -155,7 +155,7 @@ public final class Element {
     return Optional.empty();
   }
 
-  /** The children of that name, in order. */
+  /** The children named {@code childName}, in order. */
   public ImmutableList<Element> children(String childName) {
     ImmutableList.Builder<Element> found = ImmutableList.builder();
     for (Element child : children) {

@@ -3,9 +3,9 @@ package io.systole.xml;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deduplicates equal strings of one document. Each slot of a hash table keeps the last string seen.
- * The table grows with the document up to a fixed size, so a short message costs little, and a
- * large document costs no more memory than the table saves.
+ * Deduplicates equal strings of one document, by a hash table in which each slot keeps the last
+ * string seen. The table starts small, so a short message costs little. It grows only up to a fixed
+ * size, so that it uses no more memory than it saves in a large document.
  */
 final class RecentStrings {
 

@@ -1,8 +1,8 @@
 package io.systole.xml;
 
 /**
- * Reads the required parts of a message element. A missing or invalid part throws an {@link
- * IllegalArgumentException}, which a codec converts into its own refusal of the message.
+ * Reads the required attributes and children of a message. A missing or invalid one causes an
+ * {@link IllegalArgumentException}, which the message's codec turns into a refusal.
  */
 public final class RequiredAttributes {
 

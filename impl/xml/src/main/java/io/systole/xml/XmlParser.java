@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses one document. */
 final class XmlParser {
 
-  /** Sharing of strings starts after this many elements. Most documents are smaller messages. */
+  /** Strings are deduplicated only after this many elements. Most documents have fewer. */
   private static final int UNSHARED = 16;
 
   private final XMLStreamReader reader;

@@ -130,7 +130,7 @@ final class XmlWriter {
       case '<' -> "&lt;";
       case '>' -> "&gt;";
       case '"' -> attribute ? "&quot;" : null;
-      // Unescaped, a parser would turn these into spaces in an attribute, and alter \r in text too.
+      // A parser would read these as spaces in an attribute, and would also change \r in text.
       case '\n' -> attribute ? "&#10;" : null;
       case '\t' -> attribute ? "&#9;" : null;
       case '\r' -> "&#13;";

@@ -28,7 +28,6 @@ public final class Acl {
     this.permissions = permissions;
   }
 
-  /** A permission with the XPath of the elements that it applies to. */
   private record Permission(Right right, String path) {}
 
   /** The access lists for a user; empty if ACLs are disabled, and for root and hacluster. */

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Compares two trees and looks for a forbidden change. A deletion needs write access to all deleted
- * elements. A modification needs write access to the element both before and after, so that a user
- * cannot escape a permission through the change itself.
+ * Compares two trees and looks for a change that the user may not make. A deletion needs write
+ * access to all deleted elements. A modification needs write access in both trees, because it can
+ * change which permissions match the element.
  */
 final class AclCheck {
 
@@ -130,8 +130,8 @@ final class AclCheck {
   }
 
   /**
-   * Finds a new element that the user may not create. An element with children and with no
-   * attribute but its id needs no right: it only serves as the parent of writable elements.
+   * Finds a new element that the user may not create. A mere container (children, and no attribute
+   * but its id) needs no write access; only its children do.
    */
   private static Optional<String> created(Held made) {
     Element element = made.element();

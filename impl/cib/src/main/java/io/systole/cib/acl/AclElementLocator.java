@@ -78,7 +78,6 @@ record AclElementLocator(Element tree, ImmutableList<ImmutableList<Integer>> pla
     return Optional.empty();
   }
 
-  /** Matches by id if the part has one, otherwise by all its attributes. */
   private static boolean fits(Element element, Element part) {
     return element.is(part.name())
         && (part.id().isEmpty()

@@ -34,7 +34,7 @@ public final class AclMask {
   /**
    * Applies the differences between the masked copy and {@code changed} to the real tree.
    *
-   * @return empty if they include attributes or text that the user may not write
+   * @return empty if an attribute or a text differs that the user may not write
    */
   public Optional<Element> carriedOver(Element changed) {
     return carriedOver(new Pair(real, copy, rights, rights.of(Right.DENY)), changed);
@@ -57,7 +57,6 @@ public final class AclMask {
             .build();
   }
 
-  /** A real element, its masked copy, and the user's rights to the element. */
   private record Pair(Element real, Element masked, Rights rights, Right right) {
 
     Pair child(int index) {

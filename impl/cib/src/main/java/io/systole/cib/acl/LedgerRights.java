@@ -15,9 +15,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Hides from a user the ledger's entries and claims about resources or nodes that the user may not
- * read. That is a resource whose definition or history is hidden, or a node whose state is hidden.
- * This is needed because access lists written for Pacemaker do not name the ledger.
+ * Hides from a user the ledger's entries and claims about unreadable resources and nodes. A
+ * resource is unreadable if its definition or history is hidden, and a node if its state is hidden.
+ * Access lists written for Pacemaker do not cover the ledger themselves.
  */
 final class LedgerRights {
   private static final Pattern INSTANCE = Pattern.compile(":\\d+$");
@@ -102,8 +102,8 @@ final class LedgerRights {
   }
 
   /**
-   * Whether an entry's variables name no hidden resource. Those of a notification list all members
-   * of a group, so they may name other resources than the entry itself.
+   * Whether the variables of a ledger entry name no hidden resource. The variables of a
+   * notification list all members of a group, not only the entry's own resource.
    */
   private boolean allowsMeta(Element meta) {
     return meta.attributes().values().stream()

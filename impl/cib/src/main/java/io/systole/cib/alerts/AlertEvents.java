@@ -91,7 +91,7 @@ public final class AlertEvents {
             number(executed, "exec-time")));
   }
 
-  /** Whether the fencer reports a fencing of this node. Other nodes have sent that alert. */
+  /** Whether the report is that {@code self} was fenced. Other nodes have alerted about that. */
   public static boolean isOwnLoss(Element fenced, NodeName self) {
     return NodeName.same(fenced.attribute("target", ""), self.value())
         && fenced.attribute("status", "").equals("ok")
@@ -159,7 +159,7 @@ public final class AlertEvents {
         new AlertEvent.AttributeWritten(node, id(cib, node), "test", "test"));
   }
 
-  /** The event for an executor's {@code <hiccup>} report; empty if it has no tolerated failure. */
+  /** The event for the tolerated failure in an executor's {@code <hiccup>} report, if any. */
   public static Optional<AlertEvent.FailureTolerated> tolerated(Element hiccup, String node) {
     return hiccup
         .child("executed")

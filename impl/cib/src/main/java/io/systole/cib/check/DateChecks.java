@@ -43,7 +43,7 @@ final class DateChecks {
       case "date_expression" -> expression(place);
       case "date_spec" -> specification(place);
       default -> {
-        // Other elements have no dates.
+        // No other element contains dates.
       }
     }
   }

@@ -94,8 +94,8 @@ final class FailureOptionChecks {
   }
 
   /**
-   * Checks a set of {@code op_defaults} against the operations that its rule names. A set that
-   * names none is not checked: its options apply only to the operations that support them.
+   * Checks a set of {@code op_defaults} against each operation that the set's rule names. If no
+   * operation is named, there is nothing to check: each option then applies only where supported.
    */
   private void defaults(TreeCursor place) {
     Map<String, String> values = new LinkedHashMap<>(ImmutableMap.of("role", "promoted"));

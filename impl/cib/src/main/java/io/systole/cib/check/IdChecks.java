@@ -29,7 +29,7 @@ public final class IdChecks {
   private static final ImmutableSet<String> REFERRING_BY_ID =
       ImmutableSet.of("resource_ref", "role", "role_ref", "obj_ref");
 
-  /** The other attributes that refer to an id, by element name. */
+  /** By element name, the attributes besides {@code id} and {@code id-ref} that refer to an id. */
   private static final ImmutableSetMultimap<String, String> REFERENCES =
       ImmutableSetMultimap.<String, String>builder()
           .put("primitive", "template")

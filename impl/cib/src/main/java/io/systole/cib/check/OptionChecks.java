@@ -91,7 +91,7 @@ final class OptionChecks {
             "write " + option.get().facts().allowed()));
   }
 
-  /** Warns of an unknown option if it is a likely typo. Users and agents add own names too. */
+  /** Warns only of likely typos, because users and agents may define options of their own. */
   private void unknown(TreeCursor place, OptionScope scope, String name) {
     Optional<String> near = SpellingSuggestions.suggest(name, scope.names().keySet());
     boolean ours =

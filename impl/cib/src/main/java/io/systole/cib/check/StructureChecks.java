@@ -49,7 +49,7 @@ public final class StructureChecks {
    */
   public static ImmutableList<Finding> check(Element cib) {
     StructureChecks structure = new StructureChecks(cib);
-    // Allow a tag to name a missing element here. The schema check decides whether it may.
+    // Tags may name missing elements here. Validation against the schema may still refuse that.
     structure.findings.addAll(IdChecks.check(cib, true));
     TreeCursor.walk(cib, structure::check);
     return ImmutableList.copyOf(structure.findings);

@@ -14,7 +14,6 @@ final class TreeCursor {
 
   private TreeCursor() {}
 
-  /** Passes each element of a tree to {@code visitor}, parents before children. */
   static void walk(Element root, Consumer<TreeCursor> visitor) {
     new TreeCursor().visit(root, visitor);
   }

@@ -23,16 +23,16 @@ import java.util.function.Supplier;
 
 /**
  * Records who wrote each part of a configuration, such as an {@code <nvpair>} or a constraint. The
- * record is a set of cluster properties, so it changes atomically with the parts, and older
- * versions store it unread. The CIB manager writes the record. It accepts an entry from a client
- * only for a part that the same change adds.
+ * record is a set of cluster properties, so it changes atomically with the parts, and older Systole
+ * versions keep it without reading it. Only the CIB manager writes the record, except that a client
+ * may name the author of a part that the client adds in the same change.
  *
- * <p>An administrator's part is listed only if its name suggests another author. So a cluster whose
- * agents write nothing usually has no record. See docs/adr/0067.
+ * <p>A part written by an administrator is listed only if the part's name suggests another author.
+ * So a cluster whose agents write nothing usually has no record. See docs/adr/0067.
  */
 public final class Authors {
 
-  /** The id of the property set that holds the record. */
+  /** The id of the cluster property set that lists the authors. */
   static final String SET = "systole-authors";
 
   private static final String SET_TAG = "cluster_property_set";
@@ -107,8 +107,8 @@ public final class Authors {
   }
 
   private SortedMap<String, Author> record(Optional<Author> author) {
-    // A takeover from Pacemaker copies a whole configuration into an empty cluster. The copy
-    // includes values that agents wrote, so the copying script is not recorded as their author.
+    // A script that imports a Pacemaker configuration into an empty cluster also copies values that
+    // agents wrote. So do not record that script as the author.
     boolean copies = author.equals(Optional.of(Author.Simple.SCRIPT)) && !oldOwners.hasResources();
     MovedParts moved = new MovedParts(oldParts, oldOwners, newParts);
     SortedMap<String, Author> record = new TreeMap<>();
@@ -134,8 +134,8 @@ public final class Authors {
   }
 
   /**
-   * The author that the change itself records for a new part, as when a shadow CIB is committed.
-   * That author is kept, so a temporary change that comes back with an old copy is undone again.
+   * The author of a new part, if the change includes one, as a committed shadow CIB does. If an old
+   * shadow CIB restores a temporary change, keeping its author lets the cluster undo it again.
    */
   private Optional<Author> broughtAlong(Part part) {
     return oldParts.get(part.key()).isEmpty() && oldOwners.author(part).isEmpty()
@@ -144,18 +144,18 @@ public final class Authors {
   }
 
   /**
-   * Whether the cluster can remove this temporary element. It cannot remove the copy of a group
-   * whose original no longer exists; an administrator must resolve that.
+   * Whether the part is a temporary element that the cluster can remove. A temporary copy of a
+   * group must be left to an administrator if the original group no longer exists.
    */
   private boolean canBeUndone(Part part) {
     return TemporaryChanges.isTemporary(part.element()) && !stranded.get().contains(part.name());
   }
 
-  /** The author to record after {@code author} wrote a part; empty to keep the earlier author. */
+  /** The author to record for a part that {@code author} has written; empty for no change. */
   private Optional<Author> writer(Part part, Author author) {
     if (oldOwners.author(part).filter(Author.Command.class::isInstance).isPresent()
         && !(author instanceof Author.Command)) {
-      // Keep the command as the author, so that the element is still removed when it ends.
+      // Keep the command as the author, so that the element is removed when the command ends.
       return Optional.empty();
     }
     Optional<Author> administrator =
@@ -172,8 +172,8 @@ public final class Authors {
   }
 
   /**
-   * Whether the part is a setting of an element that the same change has created, such as a new
-   * resource. Such settings are exported with their element.
+   * Whether the part is a setting of a new element, such as a resource that this change creates. An
+   * export of the configuration must include these settings with the element.
    */
   private boolean belongsToNewElement(Part part) {
     int slash = part.holder().indexOf('/');
@@ -182,8 +182,8 @@ public final class Authors {
   }
 
   /**
-   * The author of a part before the change. An administrator stays the author even if the change
-   * adds a resource that makes the part's name look like an attribute of its agent.
+   * The author of a part before the change. This keeps an administrator's attribute from being
+   * taken for an agent's when the change adds a resource with a matching name.
    */
   private Optional<Author> earlier(String key) {
     return oldParts.get(key).stream()

@@ -34,8 +34,8 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
   }
 
   /**
-   * Exports a CIB with all sections, also empty ones. Otherwise undoing the first object of a
-   * section would remove the whole section, and conflict with each object added to it later.
+   * Exports a CIB with all sections, also empty ones. Otherwise, undoing the creation of a
+   * section's first object would remove the section, and conflict with objects added later.
    */
   private static Element file(Element cib) {
     Element file = ConfigurationFile.exported(cib);
@@ -90,7 +90,7 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
       return before;
     }
     Element any = now.or(() -> before).orElseThrow();
-    // A set exists only to hold its pairs, so undo each pair singly, unless the set has a rule.
+    // Undo the pairs of a set one by one. A set with a rule is treated as a whole.
     boolean container =
         (Equivalence.isSet(any) || any.is("operations") || any.is("node"))
             && Stream.of(before, after, now)
@@ -106,8 +106,8 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
   }
 
   /**
-   * The order of the children after the undo: the order of {@code before}, unless a later change
-   * has moved a child. A child that this order lacks is put behind its former predecessor.
+   * The order of the children after the undo: as in {@code before}, or as in {@code now} if a later
+   * change has moved a child. A child missing from that list follows its predecessor in the other.
    */
   private static List<String> order(Set<String> before, Set<String> after, Set<String> now) {
     boolean unmoved =

@@ -18,9 +18,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Computes small edits that turn one configuration into another. Unlike a patchset, the edits do
- * not depend on the status. They touch only the differences, so users with limited rights can send
- * them.
+ * Computes small edits that turn one configuration into another. Unlike a patchset, they still
+ * apply after the status has changed. They touch only the elements that differ, so a user with
+ * limited access rights can send them.
  */
 public final class ConfigurationEdits {
 
@@ -128,8 +128,8 @@ public final class ConfigurationEdits {
   }
 
   /**
-   * Whether {@code CibEdit.Modify} edits can turn {@code before} into {@code after}. Such a merge
-   * only sets attributes and appends children, and matches a child by id, or else by name.
+   * Whether {@code CibEdit.Modify} edits can turn {@code before} into {@code after}. These edits
+   * can only set attributes and append children. They match a child by id, or else by name.
    */
   private static boolean isMergeable(Element before, Element after) {
     Map<Element, Element> old = byStartTag(before);

@@ -38,7 +38,7 @@ public final class ConfigurationFile {
   static final ImmutableList<String> REQUIRED =
       ImmutableList.of("crm_config", "nodes", "resources", "constraints");
 
-  /** The sections whose order of objects has no effect. Elsewhere the order breaks ties. */
+  /** The sections in which order does not matter. In the other sections, order breaks ties. */
   static final ImmutableSet<String> UNORDERED =
       ImmutableSet.of("nodes", "constraints", "tags", "alerts", "acls");
 
@@ -47,8 +47,8 @@ public final class ConfigurationFile {
   private ConfigurationFile() {}
 
   /**
-   * The file for a CIB: a valid {@code <cib>} of version 0.0.0 without status. A part written by a
-   * program is included only if another element refers to the part.
+   * Exports a CIB as a valid {@code <cib>} of version 0.0.0 without status. Settings and
+   * constraints that a program has written are left out, unless another element refers to them.
    */
   public static Element exported(Element cib) {
     Equivalence references = new Equivalence(configuration(cib));
@@ -62,8 +62,8 @@ public final class ConfigurationFile {
   }
 
   /**
-   * Whether two CIBs are equal in all settings that administrators own. A setting that a program
-   * owns in {@code otherCib}, the later CIB, is ignored, even if an administrator owned it before.
+   * Whether two CIBs are equal in all settings that administrators have written. A setting is
+   * ignored if a program is its author in the later CIB, {@code otherCib}.
    */
   public static boolean same(Element oneCib, Element otherCib) {
     Element one = configuration(withoutCommands(oneCib));

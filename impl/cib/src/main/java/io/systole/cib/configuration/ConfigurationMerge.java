@@ -25,8 +25,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Replaces the configuration of a CIB with a wanted one, such as that of a file. It keeps the
- * version, the status, the settings that programs own, and elements equivalent to wanted ones.
+ * Replaces the configuration of a CIB with a wanted configuration, for example from a file. The
+ * version, the status, and the settings written by programs such as agents are kept. An element
+ * that already has the same effect as the wanted element stays unchanged.
  */
 public final class ConfigurationMerge {
 
@@ -61,13 +62,13 @@ public final class ConfigurationMerge {
   /** The CIB with the wanted configuration and schema; the unchanged CIB if nothing differs. */
   public Element merged() {
     Element merged = merge(true);
-    // Keeping the old form of equivalent elements can duplicate ids. Then take the wanted form.
+    // Mixing kept and wanted elements can duplicate ids. If so, use only the wanted elements.
     Element result = duplicateIds(merged) > duplicateIds(wanted) ? merge(false) : merged;
     Element root = wantedCib.attribute(SCHEMA).map(schema -> cib.with(SCHEMA, schema)).orElse(cib);
     return result.equals(current) ? root : ConfigurationFile.withConfiguration(root, result);
   }
 
-  /** A message for each setting or constraint that the merge has left other than wanted. */
+  /** A message for each setting or constraint that the merge kept against the wanted CIB. */
   public ImmutableList<String> notes(Element merged) {
     Parts result = new Parts(configuration(merged));
     return result.keys().stream()
@@ -96,7 +97,7 @@ public final class ConfigurationMerge {
         .map(_ -> part.words() + " keeps its present value" + reason);
   }
 
-  /** The CIB with members that a command moved into a group's copy put back into the group. */
+  /** Undoes each temporary split of a group: the moved members return to their group. */
   private static Element withWholeGroups(Element cib) {
     Collection<String> owned = TemporaryChanges.byCommand(cib).values();
     Set<String> copies = new TreeSet<>();
@@ -104,14 +105,14 @@ public final class ConfigurationMerge {
     return TemporaryChanges.undone(cib, id -> copies.contains(id) && owned.contains(id));
   }
 
-  /** Whether the merge leaves a setting or constraint as it is now, whatever the file has. */
+  /** Whether the merge ignores the wanted CIB for this setting or constraint. */
   private boolean stays(Part part) {
     List<Part> own = present.get(part.key());
     if (own.isEmpty()) {
       return isOfProgramInFile(part) && !equivalence.isReferenced(part.element());
     }
     boolean named = !given.get(part.key()).isEmpty();
-    // An exported file has epoch 0 and may omit settings. A backup or an old version is complete.
+    // Only an exported file (epoch 0) may omit settings. A backup or an earlier CIB has them all.
     boolean complete = !wantedCib.attribute("epoch", "0").equals("0");
     return switch (presentOwners.of(own.getFirst())) {
       case ADMINISTRATOR -> false;
@@ -122,8 +123,8 @@ public final class ConfigurationMerge {
   }
 
   /**
-   * Whether a program owns a part of the wanted CIB. In an exported file, a part without a recorded
-   * author counts only if its name is reserved for the cluster or DRBD.
+   * Whether a program has written this part of the wanted CIB. If an exported file records no
+   * author for the part, only a name reserved for the cluster or DRBD indicates a program.
    */
   private boolean isOfProgramInFile(Part part) {
     boolean exported = wantedCib.attribute("epoch").equals(Optional.of("0"));

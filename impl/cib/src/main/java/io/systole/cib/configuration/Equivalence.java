@@ -40,9 +40,7 @@ public final class Equivalence {
 
   private final Set<String> referenced = new TreeSet<>();
 
-  /**
-   * @param configurations those to compare; an id is not ignored if one of them refers to it
-   */
+  /** @param configurations the configurations to compare; ids that they refer to are not ignored */
   public Equivalence(Element... configurations) {
     Stream.of(configurations)
         .flatMap(Element::descendants)
@@ -65,7 +63,7 @@ public final class Equivalence {
   }
 
   /**
-   * @param hasSibling whether a sibling has the same tag. A set's id then decides precedence
+   * @param hasSibling whether a sibling has the same tag; ids then matter, as they rank the sets
    */
   private Element essence(Element element, boolean hasSibling) {
     List<Element> children = element.children().stream().filter(child -> !isEmpty(child)).toList();
@@ -86,8 +84,8 @@ public final class Equivalence {
   }
 
   /**
-   * Orders children by tag, and pairs by name. Members, operations and sets of one kind get equal
-   * keys, so the stable sort keeps their order.
+   * Sorts children by tag, and pairs by name. Where order matters, as among the members of a group,
+   * operations, or sets of one kind, the keys are equal and the stable sort moves nothing.
    */
   private static String sortKey(Element parent, Element child) {
     if (parent.is("rule") || isResource(child)) {

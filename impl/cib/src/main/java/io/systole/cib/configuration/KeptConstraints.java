@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Adapts the constraints that programs own when an administrator replaces the configuration. If a
- * constraint names a removed group or clone whose primitives remain, it is redirected to their new
- * top-level resource. If the primitives are removed too, the constraint is removed.
+ * Adapts the constraints that programs such as DRBD have written, when an administrator replaces
+ * the configuration. A constraint on a removed group or clone is redirected to the top-level
+ * resource that now has the primitives. If the primitives are gone too, the constraint is removed.
  */
 final class KeptConstraints {
 
@@ -38,7 +38,7 @@ final class KeptConstraints {
     }
   }
 
-  /** Returns {@code after}, where no constraint among {@code kept} names a removed resource. */
+  /** Returns {@code after} with the constraints in {@code kept} redirected or removed as needed. */
   static Element fitted(Element before, Element after, List<Part> kept) {
     Set<String> ids = new TreeSet<>();
     kept.stream()

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class MovedParts {
   private final Ownership owners;
 
-  /** The altered or removed parts with a recorded author, by the result of {@code shape}. */
+  /** The parts with a recorded author that the change has altered or removed, by {@code shape}. */
   private final ListMultimap<Element, Part> former =
       MultimapBuilder.linkedHashKeys().arrayListValues(1).build();
 
@@ -37,8 +37,8 @@ final class MovedParts {
   }
 
   /**
-   * Whether a constraint's id is the old one, or was derived from it for the new resource: by a
-   * suffix, as in the copy for a group member, or by replacing the resource's name, as in a ban.
+   * Whether the constraint {@code part} has the id of {@code old}, or an id derived from it: with
+   * the new resource's name appended (a copy for a group member) or substituted (a ban).
    */
   private static boolean isSuccessor(Part old, Part part) {
     String from = old.element().attribute("rsc", "");
@@ -49,8 +49,8 @@ final class MovedParts {
   }
 
   /**
-   * The key by which a moved part is recognized. For a pair it is the whole element, whose id
-   * survives the renaming of its resource. Other parts lose their ids and resource names.
+   * The key by which a moved part is recognized. A pair keeps its id when its resource is renamed,
+   * so it is its own key. For other parts, the ids and resource names are removed.
    */
   private static Element shape(Part part) {
     return part.isPair() ? part.element() : anonymous(part.element());

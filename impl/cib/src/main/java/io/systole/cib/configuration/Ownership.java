@@ -16,9 +16,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Decides whether a setting or constraint belongs to an administrator, or to the cluster, an agent
- * or another program. The recorded author is the owner. Pacemaker and older versions record no
- * author, so the owner of what they wrote is guessed from its name.
+ * Decides who owns a setting or constraint: an administrator, or a program such as the cluster or
+ * an agent. The owner is the recorded author. Pacemaker and older Systole versions record no
+ * authors; in that case the owner is guessed from the name of the setting or constraint.
  */
 final class Ownership {
 
@@ -52,8 +52,8 @@ final class Ownership {
   enum Owner {
     ADMINISTRATOR,
     /**
-     * Probably an administrator's attribute, because a rule tests it. Its name resembles that of an
-     * agent's attribute, so files exported by older versions lack it.
+     * An attribute that is named like an agent's, but is probably an administrator's because a rule
+     * tests it. Files exported by older Systole versions omit these attributes.
      */
     RULE,
     /** The owner is unknown: the name looks like an agent's, but may be an administrator's. */
@@ -89,7 +89,7 @@ final class Ownership {
     return recorded.isEmpty() ? Optional.empty() : Optional.ofNullable(recorded.get(part.key()));
   }
 
-  /** The owner of a part without a recorded author. */
+  /** Guesses the owner of a part from its name, for parts without a recorded author. */
   Owner byName(Part part) {
     String name = part.name();
     if (isReserved(part)) {
@@ -101,7 +101,7 @@ final class Ownership {
     if (hasAgentPrefix(name) || AGENT_SUFFIXES.stream().anyMatch(name::endsWith)) {
       return Owner.PROGRAM;
     }
-    // A property outside the bootstrap set that is no cluster option may be an agent's state.
+    // An unknown cluster property outside cib-bootstrap-options may be an agent's state.
     boolean likeAgent =
         name.startsWith("#")
             || name.startsWith(SCORE)
@@ -130,7 +130,7 @@ final class Ownership {
   }
 
   /**
-   * Whether the part is an agent's attribute that hooks or manual repairs also write, with
+   * Whether the part is an agent's attribute that hook scripts or administrators also write with
    * Pacemaker's commands. Examples are the attributes of SAP HANA, which begin with {@code hana_}.
    */
   boolean isWrittenByHooks(Part part) {

@@ -17,8 +17,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The parts of a configuration that have their own author: the pairs of all sets, the constraints,
- * and the elements of temporary changes. Everything else belongs to the administrators.
+ * Indexes the <i>parts</i> of a configuration, the elements whose author is tracked: all {@code
+ * <nvpair>}s, constraints and temporary elements. Administrators own all other elements.
  */
 final class Parts {
 
@@ -48,7 +48,7 @@ final class Parts {
       return isPair() ? element.attribute("name", "") : element.id();
     }
 
-    /** The part's key. A pair's id is not used, because each front end chooses other ids. */
+    /** Identifies the part. A pair is identified by name, since front ends choose different ids. */
     String key() {
       if (!isPair()) {
         return element.name() + "/" + name();
@@ -140,8 +140,8 @@ final class Parts {
   }
 
   /**
-   * Adds parts to a configuration. A part is left out if its resource, node or other holder does
-   * not exist there. A pair or set whose id is already in use gets a new id.
+   * Adds parts to a configuration. A part is left out if the element it belongs to, such as a
+   * resource or node, is missing. A pair or set whose id is already in use gets a new id.
    */
   static Element with(Element configuration, List<Part> parts) {
     ListMultimap<String, Part> byHolder = MultimapBuilder.treeKeys().arrayListValues().build();

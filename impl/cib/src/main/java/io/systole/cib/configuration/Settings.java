@@ -25,7 +25,7 @@ final class Settings {
 
   private Settings() {}
 
-  /** An object's settings by name. Its member resources appear only as a list of their ids. */
+  /** An object's settings by name. The members of a group or clone are listed only by id. */
   static Map<String, Value> of(Element object) {
     Settings settings = new Settings();
     boolean hasAgent = Equivalence.isResource(object) && object.has("class");

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 
 /**
  * Finds and undoes the elements that a command adds to stop a resource or move a role temporarily.
- * Such an element is a constraint, a set of options, or a copy of a group into which members of
- * that group were moved. Both the command and the cluster use this class.
+ * These are constraints, sets of options, and copies of groups; a copy temporarily holds some
+ * members of the original group. Both the command and the cluster use this class.
  */
 public final class TemporaryChanges {
 
@@ -59,8 +59,8 @@ public final class TemporaryChanges {
   }
 
   /**
-   * A CIB without the temporary elements that {@code ids} selects. The copy of a group stays, with
-   * its stopped members, if the original group is gone: they must not start outside their group.
+   * A CIB without the temporary elements that {@code ids} selects. A temporary copy of a group is
+   * kept if the original group is gone, because the stopped members must not start on their own.
    */
   public static Element undone(Element cib, Predicate<String> ids) {
     if (ids(cib).stream().noneMatch(ids)) {
@@ -93,8 +93,8 @@ public final class TemporaryChanges {
   }
 
   /**
-   * Notes the members in a temporary copy of a group, to put them back into the original group.
-   * {@code copy} may also be a clone around that copy. Returns false if the original is gone.
+   * Schedules the members of a temporary group for return to the original group. {@code copy} is
+   * the temporary group or its clone. Returns false if the original group is gone.
    */
   private boolean returnMembers(Element copy) {
     Element group = copy.child("group").orElse(copy);

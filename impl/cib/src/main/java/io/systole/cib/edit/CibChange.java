@@ -22,15 +22,13 @@ import java.util.Optional;
  * conditional on a CIB version and on the epoch of a coordinator.
  *
  * @param edits the edits, in the order in which they are applied
- * @param ifVersion the version that the client has seen; if its num_updates is 0, changes of the
- *     status since then do not matter
+ * @param ifVersion the version that the CIB must have; a num_updates of 0 matches any num_updates
  * @param epoch the requesting coordinator's epoch; the change is refused if a newer one is known
  * @param dryRun whether to report the result without applying the change
- * @param user the user whose rights the access lists of the CIB limit; empty for an unrestricted
- *     caller
+ * @param user the user whose access lists apply; empty for an unrestricted caller
  * @param author the author of the change; empty if the client states no author
- * @param outcome the result that the proposing node has computed; empty until the change is
- *     proposed to the other nodes, and if an older version proposed it
+ * @param outcome the result on the node that proposes the change to the other nodes; empty before
+ *     the proposal, and in proposals from older Systole versions
  */
 public record CibChange(
     ImmutableList<CibEdit> edits,
@@ -91,9 +89,9 @@ public record CibChange(
 
   /**
    * This change, plus edits that update the record of authors and set the attributes of {@code
-   * signature} on {@code <cib>}. A user whom access lists restrict may make neither edit. For such
-   * a user, whose edits were already checked, the returned change has no user and replaces the
-   * configuration with that of {@code after}.
+   * signature} on {@code <cib>}. Access lists would forbid these extra edits. So for a restricted
+   * user, whose own edits were already checked, the returned change has no user and replaces the
+   * configuration with the configuration of {@code after}.
    *
    * @param after the result of the change
    * @param record the edits that update the record of authors
@@ -129,8 +127,8 @@ public record CibChange(
   }
 
   /**
-   * The name of the requesting user. If {@code signed} has removed the user from the change, the
-   * name comes from the attribute {@code update-user} that it has added.
+   * The name of the requesting user. A change from {@code signed} may have no user; the name is
+   * then read from the attribute {@code update-user} in the last edit.
    */
   public Optional<String> userName() {
     return user.map(CibUser::name)
@@ -141,8 +139,8 @@ public record CibChange(
   }
 
   /**
-   * This change with the outcome that this node has computed. Call it just before proposing the
-   * change, because the other methods that derive a change drop the outcome.
+   * This change with the outcome that this node has computed. Call this method last before
+   * proposing the change, because methods such as {@code under} and {@code by} drop the outcome.
    */
   public CibChange withOutcome(Cib before, EditResult result) {
     boolean meetsStatus =
@@ -153,7 +151,7 @@ public record CibChange(
     return new CibChange(edits, ifVersion, epoch, dryRun, user, author, Optional.of(known));
   }
 
-  /** Whether this node's {@code result} differs from the outcome sent by the proposing node. */
+  /** Whether the change gave another configuration here than on the node that proposed it. */
   public boolean isMisread(Cib before, EditResult result) {
     return outcome
         .filter(known -> seen(known.from(), before.version()))

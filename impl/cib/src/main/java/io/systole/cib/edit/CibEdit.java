@@ -33,9 +33,9 @@ public sealed interface CibEdit {
   /**
    * Replaces the section, or the section's element with the same name and id, by {@code element}.
    *
-   * <p>Replacing the whole CIB keeps the status, since an old status would make the cluster forget
-   * what its nodes have done since. The edit is refused if its admin_epoch and epoch are less than
-   * those of the CIB, because somebody has changed the CIB in the meantime.
+   * <p>Replacing the whole CIB keeps the current status, because an old status would lack the
+   * latest operations. A replacement with a lower admin_epoch and epoch than the current CIB is
+   * refused, because somebody has changed the CIB in the meantime.
    */
   record Replace(String section, Element element) implements CibEdit {}
 
@@ -87,7 +87,7 @@ public sealed interface CibEdit {
     }
   }
 
-  /** Raises the epoch and changes nothing else. */
+  /** Raises the CIB's attribute {@code epoch} and changes nothing else. */
   record Bump() implements CibEdit {
     @Override
     public String section() {

@@ -30,11 +30,11 @@ public final class CibEdits {
   private CibEdits() {}
 
   /**
-   * Applies {@code edits} in order. A configuration change raises the epoch by one and sets
-   * num_updates to 0. A status change raises num_updates by one. Otherwise the version stays. If an
-   * edit sets a greater admin_epoch or epoch, that number is used.
+   * Applies {@code edits} in order. A configuration change raises the CIB's {@code epoch} by one
+   * and sets num_updates to 0. A status change raises num_updates by one. An edit may also set a
+   * greater admin_epoch or epoch itself. If nothing changes, the version stays.
    *
-   * <p>A change that would add a new fault to the configuration (see {@link StructureValidator}) is
+   * <p>A change that would add an error to the configuration (see {@link StructureValidator}) is
    * refused.
    */
   public static EditResult apply(Cib cib, ImmutableList<CibEdit> edits) {

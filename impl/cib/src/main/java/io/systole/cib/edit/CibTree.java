@@ -31,8 +31,8 @@ final class CibTree {
   private CibTree() {}
 
   /**
-   * Whether both are the same object, so that an edit can reuse an unchanged subtree. Comparing
-   * digests would work too, but would compute a digest for every intermediate tree.
+   * Whether two elements are the same object, which shows that an edit left a subtree unchanged.
+   * {@code equals} would work too, but would compute a digest for every intermediate tree.
    */
   @SuppressWarnings("ReferenceEquality")
   static boolean same(Element a, Element b) {
@@ -98,8 +98,8 @@ final class CibTree {
 
   /** {@code here} without the descendants that have the pattern's name and attributes. */
   static Element without(Element here, Element pattern) {
-    // Skip <lrm> if it cannot contain an element of this name. In a join round each member replaces
-    // its history, and would otherwise search the histories of all other members.
+    // Skip <lrm> if no history can contain an element of this name. In a join round each member
+    // replaces its history, and each replacement would otherwise search all other histories.
     if (here.children().isEmpty() || (here.is("lrm") && NOT_IN_HISTORY.contains(pattern.name()))) {
       return here;
     }

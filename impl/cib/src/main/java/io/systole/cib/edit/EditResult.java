@@ -5,7 +5,7 @@ import io.systole.cib.Cib;
 /** The result of applying edits to a CIB. Either all were applied, or none. */
 public sealed interface EditResult {
 
-  /** The part of the CIB that the edits changed. When the client is answered depends on it. */
+  /** Which part of the CIB the edits changed. This decides when the client gets its reply. */
   enum Kind {
     /** The edits changed nothing; the version is unchanged. */
     NOTHING,

@@ -139,7 +139,6 @@ final class PatchApplier {
     return merged(staying, placed);
   }
 
-  /** An element with its target position among its siblings. */
   private record Placed(int position, Element element, PatchPath path) {}
 
   /** Puts the new and moved elements at their positions. The others fill the gaps in order. */

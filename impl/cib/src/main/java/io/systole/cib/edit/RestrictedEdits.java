@@ -10,9 +10,9 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Applies the edits of a user whom access control lists restrict. The edits are made on a copy of
- * the CIB in which unreadable elements have only their name and id, and are then carried over to
- * the real CIB. So neither the result nor the refusal depends on a hidden value.
+ * Applies the edits of a user whom access control lists restrict. The edits are made on a masked
+ * copy of the CIB, in which unreadable elements have only their name and id. They are then carried
+ * over to the real CIB. So the reply to the user never depends on a hidden value.
  */
 final class RestrictedEdits {
 
@@ -45,12 +45,12 @@ final class RestrictedEdits {
     if (mask.carriedOver(plain(mask, allWritten(copy))).isEmpty()) {
       throw denied();
     }
-    // Keep the version that the edits ask for. Acl.forbidden checks later if the user may set it.
+    // Keep the version that the edits set. Acl.forbidden later checks the user's right to set it.
     return CibVersion.of(changed)
         .writtenTo(mask.carriedOver(plain(mask, changed)).orElseThrow(RestrictedEdits::denied));
   }
 
-  /** Resets the version attributes of {@code changed} to the masked copy's, which may lack them. */
+  /** Resets the version attributes of {@code changed} to their state in the masked copy. */
   private static Element plain(AclMask mask, Element changed) {
     Element plain = changed;
     for (String name : CibEdits.VERSION) {
@@ -61,8 +61,8 @@ final class RestrictedEdits {
   }
 
   /**
-   * Applies the edits to the masked copy, and marks the elements that they write. So an edit counts
-   * as a write even if the element already has the wanted value.
+   * Applies the edits to the masked copy, and adds a marker attribute to each element they write.
+   * The marker makes a write visible even if the element already has the wanted value.
    */
   private Element allWritten(Element copy) throws CibException {
     try {
@@ -70,7 +70,7 @@ final class RestrictedEdits {
           copy,
           edits.stream().map(RestrictedEdits::marked).collect(ImmutableList.toImmutableList()));
     } catch (EditRefused e) {
-      // The marks can make a patch fail, since it lists the attributes that each element must have.
+      // A patchset lists the exact attributes of elements, so a marker attribute can make it fail.
       return copy;
     }
   }
@@ -93,8 +93,8 @@ final class RestrictedEdits {
   }
 
   /**
-   * Adds the marker attribute to the only leaf of a fragment, which is the element that it writes.
-   * A fragment with several leaves is not marked: it may just repeat some read-only elements.
+   * Adds the marker attribute to the innermost element of a fragment, which is the edit's target. A
+   * fragment with several leaves is not marked, since some may just repeat read-only elements.
    */
   private static Element marked(Element fragment) {
     return switch (fragment.children().size()) {
@@ -104,7 +104,7 @@ final class RestrictedEdits {
     };
   }
 
-  /** Repeats the edits on what the user may see, so that the refusal reveals nothing hidden. */
+  /** Builds the refusal from the visible part of the CIB only, so it reveals nothing hidden. */
   private EditResult.Refused refused(Cib cib) {
     return acl.seen(cib)
         .map(seen -> CibEdits.apply(seen, edits))

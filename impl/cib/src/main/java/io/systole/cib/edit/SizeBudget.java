@@ -5,8 +5,8 @@ import io.systole.xml.XmlLimits;
 import java.util.Map;
 
 /**
- * Counts how many more elements and characters fit into a message or a CIB. An element is counted
- * each time it is added, also as a descendant of another added element.
+ * Counts how many more elements and characters fit into a message or a CIB. Nothing is
+ * deduplicated: an element that is added twice, alone or inside another element, counts twice.
  */
 public final class SizeBudget {
 

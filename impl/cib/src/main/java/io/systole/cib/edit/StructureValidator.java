@@ -15,7 +15,7 @@ public final class StructureValidator {
 
   private StructureValidator() {}
 
-  /** The faults, at most {@link #MAX_FAULTS}. */
+  /** The structural errors of the configuration, at most {@link #MAX_FAULTS}. */
   public static ImmutableList<Finding> check(Cib cib) {
     return faults(cib).stream().limit(MAX_FAULTS).collect(ImmutableList.toImmutableList());
   }
@@ -24,7 +24,7 @@ public final class StructureValidator {
     return StructureChecks.check(cib.withoutStatus().root());
   }
 
-  /** Refuses a change that adds a structural error. Errors that existed before are tolerated. */
+  /** Refuses a change that adds a structural error. Errors already in the CIB are tolerated. */
   static void refuseNewFaults(Cib before, Cib after) throws EditRefused {
     if (onlyValuesDiffer(before.configuration(), after.configuration())) {
       return;
@@ -48,9 +48,8 @@ public final class StructureValidator {
   }
 
   /**
-   * Whether two CIBs differ at most in {@code <nvpair>} values, the status, and the version.
-   *
-   * <p>The time that this takes depends only on the differences, not on the size of the CIBs.
+   * Whether two CIBs differ at most in {@code <nvpair>} values, the status, and the version. The
+   * running time depends only on the differences, not on the size of the CIBs.
    */
   public static boolean onlyValuesDiffer(Cib before, Cib after) {
     return CibEdits.lasting(before).equals(CibEdits.lasting(after))

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 final class TreeDiff {
 
-  /** The most changed children for which the unchanged siblings are skipped. */
+  /** The maximum number of changed children that {@code compareFew} handles. */
   private static final int FEW = 16;
 
   private final List<PatchChange> deletions = new ArrayList<>();
@@ -65,8 +65,8 @@ final class TreeDiff {
   }
 
   /**
-   * A fast path that records the differences if few children have changed and none has moved, and
-   * otherwise returns false. It does not visit the unchanged ones among ten thousand siblings.
+   * A fast path that visits only the changed children. Records their differences if they are few
+   * and no child has moved. Otherwise records nothing and returns false.
    */
   private boolean compareFew(PatchPath path, Element before, Element after) {
     if (before.children().size() != after.children().size()) {
@@ -147,7 +147,7 @@ final class TreeDiff {
 
   /**
    * Records the differences in a child that both trees have. If a patchset cannot express them,
-   * records its deletion and returns false, so that the caller creates it again.
+   * records the child's deletion and returns false; the caller then records its creation.
    */
   private boolean compareChild(PatchPath parent, Element before, Element after) {
     int deleted = deletions.size();
@@ -178,7 +178,7 @@ final class TreeDiff {
     }
   }
 
-  /** Returns the position of each child, or empty if a path cannot distinguish two of them. */
+  /** The position of each child by key; empty if a path cannot identify every child. */
   private static Optional<Map<PatchPath.Key, Integer>> byKey(Element parent) {
     Map<PatchPath.Key, Integer> places = new LinkedHashMap<>();
     for (Element child : parent.children()) {

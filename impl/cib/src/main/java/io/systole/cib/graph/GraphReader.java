@@ -175,7 +175,7 @@ public final class GraphReader {
     return DEFAULT_DELAY;
   }
 
-  /** The time for an operation and its retries; for a recurring one, for the first try only. */
+  /** The timeout of an operation, plus the time for its retries unless the operation recurs. */
   private static Duration withTries(String operation, Element meta) throws GraphException {
     long timeout = Math.max(0, number(meta, "CRM_meta_timeout", 0));
     FailurePolicy policy = FailurePolicy.ofOrder(operation, 0, meta.attributes());

@@ -28,13 +28,13 @@ public final class LedgerMarks {
    */
   public static final String DISCHARGE = "discharge";
 
-  /** The element that names a ledger entry by {@link #INTENT} or by {@link #ACTION}. */
+  /** The element that names a ledger entry, by its {@link #INTENT} or {@link #ACTION}. */
   public static final String ENTRY = "entry";
 
   /** The attribute by which a graph names a ledger entry. Its value is the transition key. */
   public static final String INTENT = "intent";
 
-  /** The attribute with the id of an action of the same graph. */
+  /** The attribute that refers to another action of the same graph, by the action's id. */
   public static final String ACTION = "action";
 
   /**
@@ -53,14 +53,14 @@ public final class LedgerMarks {
   public static final String URGENT = "urgent";
 
   /**
-   * The attribute of an {@code <rsc_op>} with the priority of its synapse. It ranks the operations
-   * that wait because too many others are running.
+   * The attribute of an {@code <rsc_op>} that repeats the priority of its synapse. When too many
+   * operations are running, the priority decides which waiting operation is next.
    */
   public static final String PRIORITY = "priority";
 
   /**
-   * A meta-attribute of an operation. If it is set, the agent receives the parameters with which
-   * the resource was started, not the currently configured ones.
+   * The meta-attribute that makes an operation use the parameters with which the resource was
+   * started, instead of the currently configured parameters.
    */
   public static final String AS_STARTED = "as_started";
 

@@ -16,8 +16,8 @@ public record Synapse(
       ImmutableSet.of("running", "stopped", "promoted", "demoted");
 
   /**
-   * Whether the action only announces that other actions have ended: a pseudo-event such as {@code
-   * running} of a group, clone or bundle, or an action of the notification that follows.
+   * Whether the action only announces that other actions have ended. Examples are the pseudo-event
+   * {@code running} of a group, clone or bundle, and the actions of a post-notification.
    */
   public boolean reports() {
     return action.operation().startsWith("notif")

@@ -35,8 +35,8 @@ public record TransitionGraph(
   public static final int MAX_ACTIONS = 200_000;
 
   /**
-   * How long the DC waits for the result of a fencing, in case the fencer never answers. It is long
-   * because the timeouts of the devices, which the fencer enforces, may exceed the cluster's.
+   * How long the DC waits for the result of a fencing, in case the fencer never answers. The wait
+   * is long because a fence device's own timeout may exceed the cluster's fencing timeout.
    */
   public static final Duration FENCING_PATIENCE = Duration.ofDays(1);
 

@@ -20,7 +20,7 @@ import java.util.Optional;
 public record TransitionKey(int action, long transition, int targetRc, String uuid)
     implements Comparable<TransitionKey> {
 
-  /** Stands between coordinator and epoch in the UUID, and marks it as version 8 (RFC 9562). */
+  /** Separates coordinator and epoch in a UUID. The digits mean UUID version 8 (RFC 9562). */
   private static final String EPOCH_MARK = "-8000-8000-";
 
   /**
@@ -50,13 +50,13 @@ public record TransitionKey(int action, long transition, int targetRc, String uu
     return Optional.of(new TransitionKey(action, number, expected, text.substring(uuid)));
   }
 
-  /** The coordinator's part of the UUID. It is equal for all orders of one controller process. */
+  /** The UUID without the epoch. All orders of one controller process share this prefix. */
   public String coordinator() {
     int mark = uuid.lastIndexOf(EPOCH_MARK);
     return mark < 0 ? uuid : uuid.substring(0, mark);
   }
 
-  /** The number of the order's epoch. The keys of Pacemaker and of older releases have none. */
+  /** The epoch number in the UUID; empty for keys of Pacemaker and older Systole versions. */
   public Optional<Long> epoch() {
     int mark = uuid.lastIndexOf(EPOCH_MARK);
     return mark < 0

@@ -20,8 +20,8 @@ public record Claim(
     Arrival arrival) {
 
   /**
-   * In place of a resource id: a remote node may hold any resource. The DC learns which ones it
-   * holds only at the next connection to that node.
+   * A wildcard for the resource id: a remote node may hold any resource. The DC learns the actual
+   * resources only when it next connects to that node.
    */
   public static final String ANY = "*";
 
@@ -33,13 +33,13 @@ public record Claim(
     PROMOTED
   }
 
-  /** Whether a migration may have arrived after the node's fencing, so the claim must stay. */
+  /** Whether a live migration may have brought the resource in after the node was fenced. */
   public enum Arrival {
-    /** The usual case: a fencing of the node ends the claim. */
+    /** The usual case: no late migration is possible, so fencing the node ends the claim. */
     SETTLED,
-    /** A migration may have arrived after a fencing reset the node, so the claim remains. */
+    /** The resource may have migrated in after the node was fenced, so the claim remains. */
     LATE,
-    /** The claim was {@code LATE}, and this DC has since requested another fencing of the node. */
+    /** The claim was {@code LATE}, and the current DC has asked to fence the node again. */
     FENCED_AGAIN
   }
 

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes the claims and the refused orders in {@code <ledger>}. A DC that does not
- * support claims replaces the whole {@code <ledger>}, so it leaves no outdated claims behind.
+ * Reads and writes the claims and the refused orders in {@code <ledger>}. An older DC without
+ * claims overwrites the whole {@code <ledger>}, so outdated claims cannot survive under it.
  */
 public final class ClaimSection {
 
@@ -34,8 +34,8 @@ public final class ClaimSection {
   private static final String ENDED = "ended";
 
   /**
-   * The changes to the claims in one write of the ledger. A ledger has about as many claims as the
-   * cluster has resource instances, so unchanged claims are not sent.
+   * The changes to the claims in one write of the ledger. Unchanged claims are left out, because a
+   * ledger has about one claim per resource instance.
    *
    * @param changed the claims that are new or different
    * @param refusals how many orders were refused since the cluster has started
@@ -100,7 +100,7 @@ public final class ClaimSection {
                     ledger, TAG, old -> old.withChildren(holders(claims, List.of()))));
   }
 
-  /** The elements to merge into {@code <ledger>}. Ended claims get the role {@code ended}. */
+  /** An update as XML to merge into {@code <ledger>}. Ended claims get the role {@code ended}. */
   static Stream<Element> merged(Update update, NodeName dc, long epoch) {
     return Stream.concat(
         Stream.of(
@@ -133,7 +133,7 @@ public final class ClaimSection {
     return holders.values().stream().map(Element.Builder::build).toList();
   }
 
-  /** A claim as XML, with empty attributes too: a merge would keep an omitted one's old value. */
+  /** A claim as XML. Empty attributes are written too, so that a merge clears old values. */
   private static Element element(Claim claim) {
     return Element.builder(CLAIM)
         .attribute("id", claim.resource())

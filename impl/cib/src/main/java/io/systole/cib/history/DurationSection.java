@@ -78,8 +78,8 @@ public record DurationSection(
   }
 
   /**
-   * The edit that replaces the node's stored section with this section. Each entry has an id, since
-   * Pacemaker's {@code crm_diff} makes a wrong patch for siblings without ids.
+   * The edit that stores these durations, replacing the node's earlier durations. Each entry gets
+   * an id, since Pacemaker's {@code crm_diff} makes a wrong patch for siblings without ids.
    */
   public CibEdit storedIn(Element cib) {
     Element.Builder section = Element.builder(ELEMENT).attribute("id", ID_PREFIX + node);

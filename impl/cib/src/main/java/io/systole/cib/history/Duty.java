@@ -4,16 +4,16 @@ import com.google.common.base.Ascii;
 import io.systole.kernel.NodeName;
 
 /**
- * A step that a begun recovery still has to take, even after a new plan or under a new DC.
+ * A step that a recovery in progress must still take, even after a new plan or under a new DC.
  *
  * @param resource the id under which nodes know the resource; for a notification, the id of the
  *     instance
  * @param node the node's name in lower case
- * @param lastCall for a stop or demotion, the transition key of the instance's last call when the
- *     step was planned. That call may still run
- * @param grounds the digest of the facts that the recovery was planned for; empty for the steps
- *     that are due even if those facts change: a notification, a fencing, a clean-up, a hold and
- *     the review of a whole plan
+ * @param lastCall for a stop or demotion, the transition key of the instance's latest operation at
+ *     the time of planning. That operation may still be running
+ * @param grounds a digest of the facts on which the recovery was planned. Empty if the step is due
+ *     even when those facts change: a notification, a fencing, a clean-up, a hold or the review of
+ *     a whole plan
  */
 public record Duty(String resource, NodeName node, Kind task, String lastCall, String grounds) {
 
@@ -22,7 +22,7 @@ public record Duty(String resource, NodeName node, Kind task, String lastCall, S
     STOP,
     START,
     PROMOTE,
-    /** The stop or start that is due on this node is to be done as a live migration. */
+    /** The resource must leave or reach this node by live migration, not by a stop or start. */
     MIGRATE,
     /** The other instances must be notified that a fencing has demoted this instance. */
     NOTIFY_DEMOTE,
@@ -32,14 +32,14 @@ public record Duty(String resource, NodeName node, Kind task, String lastCall, S
     FENCE,
     /** The resource's fail count must be cleared once the resource has stopped. */
     CLEAR,
-    /** A promoted instance with {@code hold-failed-primary} owes an orderly demotion. */
+    /** A promoted instance with {@code hold-failed-primary} must still be demoted cleanly. */
     RESIGN,
     /**
      * An instance with {@code hold-failed-primary} has failed. The constraint that bans it from
      * this node must still be added to the configuration.
      */
     HOLD,
-    /** When all other steps of the recovery are done, the DC must plan again to check it. */
+    /** After the last other step, the DC must plan again to check that the recovery is complete. */
     REVIEW;
 
     /** The kind as written in the ledger, such as {@code stop} or {@code notify-stop}. */

@@ -50,7 +50,7 @@ public record Hiccup(
    */
   public record Slowest(long tookMillis, long seconds) {}
 
-  /** Whether a run that has ended by itself has come near its timeout. */
+  /** Whether an operation that did not time out has used at least 75% of its timeout. */
   public static boolean isNear(long tookMillis, long timeoutMillis) {
     return tookMillis >= timeoutMillis / 100.0 * NEAR_PERCENT;
   }

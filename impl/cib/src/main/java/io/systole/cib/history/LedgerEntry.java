@@ -18,8 +18,8 @@ import java.time.Duration;
 public record LedgerEntry(
     TransitionKey key, Call call, Stage stage, boolean kept, Details details) {
   /**
-   * The key in {@link Details#meta} of a stop under {@code shutdown-lock}. Its value is the time
-   * since which the resource is locked to its node.
+   * A key in {@link Details#meta}, set for a stop under {@code shutdown-lock}. The value is the
+   * time when the resource was locked to its node.
    */
   public static final String LOCK = "shutdown-lock";
 
@@ -43,8 +43,9 @@ public record LedgerEntry(
    * An operation and the node on which it runs.
    *
    * @param resource the id under which the node knows the resource
-   * @param intervalMillis 0 unless the operation recurs; then its entry ends with the first run
-   * @param performer the cluster node whose executor runs the operation: {@code node} or its host
+   * @param intervalMillis 0 unless the operation recurs; the ledger tracks only the first run
+   * @param performer the cluster node whose executor runs the operation: {@code node} itself, or
+   *     the node that is connected to a remote {@code node}
    */
   public record Call(
       String resource,
@@ -95,7 +96,10 @@ public record LedgerEntry(
       return task().activates() || task().takesDown();
     }
 
-    /** Whether the call affects the service. Only such calls are recorded before being ordered. */
+    /**
+     * Whether the call can change the resource. Only such calls enter the ledger before they are
+     * ordered.
+     */
     public boolean hasEffect() {
       return intervalMillis == 0 && !is(Task.MONITOR) && !is(Task.DELETE) && !is(Task.CANCEL);
     }

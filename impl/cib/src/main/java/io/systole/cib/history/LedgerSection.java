@@ -54,7 +54,7 @@ public final class LedgerSection {
                     .toList()));
   }
 
-  /** The {@code <status>} without entries and claims. */
+  /** The {@code <status>} with an empty ledger. */
   static Element without(Element status) {
     return status.child(TAG).isEmpty()
         ? status

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * The state of a resource on a node, as the node's history shows it.
  *
  * @param role the role of the resource; empty if the resource is not on the node
- * @param exact whether the last operation proves that the node holds no higher role
+ * @param exact whether the last operation rules out a higher role than {@code role}
  * @param digest the digest of the parameters of the last operation
  */
 public record ObservedRole(
@@ -21,14 +21,15 @@ public record ObservedRole(
 
   /**
    * The attribute of an {@code <lrm_resource>} with the highest role that the resource may have on
-   * the node. It counts only if the last operation has failed, or if there is none.
+   * the node. The attribute is ignored if the resource's last operation ended as expected.
    */
   public static final String CLAIM = "claim";
 
   /**
-   * Reads an {@code <lrm_resource>}. Fence devices and connections have no claims.
+   * Reads an {@code <lrm_resource>}. Empty for a fence device or a connection to a remote node,
+   * because these have no claims.
    *
-   * @param ignored tests whether the administrator counts an operation's failure as a success
+   * @param ignored tests whether the named operation is configured to ignore failures
    */
   public static Optional<ObservedRole> of(
       NodeName node, Element history, Predicate<String> ignored) {
@@ -67,7 +68,7 @@ public record ObservedRole(
         .max(Comparator.comparingInt(OperationRecord::callId));
   }
 
-  /** Whether the history proves that the resource has a lower role than the claim, or none. */
+  /** Whether the history proves that the resource is stopped, or below the claimed role. */
   public boolean refutes(Claim claim) {
     return exact && !reaches(claim.role());
   }

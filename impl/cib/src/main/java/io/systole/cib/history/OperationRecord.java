@@ -61,14 +61,14 @@ public record OperationRecord(Element element) {
   public static final int NO_STATUS = -2;
 
   /**
-   * The attribute of an {@code <lrm_resource>} that marks its last failure as that of a recurring
-   * call which has since been cancelled. The value is the id of that call.
+   * An attribute of {@code <lrm_resource>}, set if the resource's last failure came from a
+   * recurring operation that has since been cancelled. The value is that operation's call id.
    */
   public static final String CANCELLED_CALL = "cancelled-call";
 
   /**
-   * The attribute of a recurring call's entry with the number of failures that the call tolerates.
-   * An executor that never tolerates failures does not write the attribute.
+   * The attribute with the number of failures that a recurring operation tolerates. Executors that
+   * do not support tolerating failures do not write this attribute.
    */
   public static final String TOLERATED = "max-fail-ignore";
 
@@ -155,8 +155,8 @@ public record OperationRecord(Element element) {
   }
 
   /**
-   * The entry of a demotion or migration replaces that of the preceding promotion or start. Returns
-   * the call id of that replaced entry, or -1.
+   * The call id of the history entry that this entry has replaced, or -1. A demotion replaces the
+   * entry of the promotion, and a migration replaces the entry of the start.
    */
   public int replacedCallId() {
     return Values.integer(element.attribute(replacedCallAttribute(operation()), ""), -1);

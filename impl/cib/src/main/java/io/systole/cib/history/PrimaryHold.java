@@ -66,7 +66,7 @@ public record PrimaryHold(String id, String resource, String node) {
     return Element.of(TAG, "id", id, "rsc", resource, "node", node, "score", "-INFINITY");
   }
 
-  /** The name in the node's {@code <node_state>}, if found. A duty has it in lower case. */
+  /** The node's name from its {@code <node_state>}, if found. Duties store names in lower case. */
   private static String spelling(Cib cib, NodeName node) {
     return cib.nodeState(node).flatMap(state -> state.attribute("uname")).orElse(node.value());
   }

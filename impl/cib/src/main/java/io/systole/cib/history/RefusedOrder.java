@@ -5,7 +5,7 @@ import io.systole.kernel.NodeName;
 import java.util.stream.Collectors;
 
 /**
- * An activation that the plan wants but the ledger refuses. This indicates a defect of the plan.
+ * A planned start, promotion or migration that the ledger refuses. The plan has a defect.
  *
  * @param others the other nodes that cause the refusal
  */
@@ -17,9 +17,9 @@ public record RefusedOrder(
     ImmutableSortedSet<NodeName> others) {
 
   public enum Cause {
-    /** The claims of {@code others} already reach the number of instances that may run. */
+    /** The nodes in {@code others} may already run as many instances as are allowed. */
     INSTANCES,
-    /** The claims of {@code others} already reach the number of instances that may be promoted. */
+    /** The nodes in {@code others} may already have as many promoted instances as are allowed. */
     PROMOTED,
     /** The nodes in {@code others} are lost, and may have received orders unknown to this DC. */
     UNFENCED,

@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the non-recurring operations that were ordered and have no result yet. The ledger records
- * the operations with an effect. Probes, and the orders of a DC without a ledger, appear only as
- * pending entries of the histories. Each method takes a whole CIB.
+ * Finds the non-recurring operations that were ordered and have no result yet. Most are in the
+ * ledger. Probes, and the orders of an older DC that keeps no ledger, appear only as pending
+ * history entries. Each method takes a whole CIB.
  */
 public final class RunningOperations {
 
@@ -77,8 +77,8 @@ public final class RunningOperations {
 
   /**
    * Converts the pending history entries that have no result into ledger entries, also for
-   * recurring operations. A DC without a ledger may have ordered them. So an entry that changes a
-   * role is marked as kept, until a plan has decided which operations must follow.
+   * recurring operations. An older DC that keeps no ledger may have ordered these operations, so
+   * their follow-ups are unknown. An entry that changes a role is therefore marked {@code kept}.
    */
   public static ImmutableList<LedgerEntry> reported(Element cib) {
     return StatusHistories.pending(cib).stream()
@@ -117,8 +117,8 @@ public final class RunningOperations {
   }
 
   /**
-   * The ledger entry as the DC will soon update it from the result in the history, if there is one.
-   * Empty if the DC will remove the entry.
+   * Updates a ledger entry with its result from the history, as the DC soon will. Returns empty if
+   * the DC will remove the entry.
    */
   private static Optional<LedgerEntry> current(LedgerEntry intent, Element history) {
     Optional<Boolean> success = StatusHistories.successOf(intent.key(), history);

@@ -111,7 +111,7 @@ public final class StatusHistories {
         resource.attribute("type", ""));
   }
 
-  /** Whether an order has ended as expected; empty if the history has no result of it. */
+  /** Whether an ordered operation has ended as expected; empty if it has no result yet. */
   public static Optional<Boolean> successOf(TransitionKey order, Element history) {
     // A notification counts as successful even if the agent fails or does not support it.
     if (history.attribute(LedgerSection.LAST_NOTIFICATION, "").equals(order.toString())) {

@@ -7,8 +7,8 @@ import io.systole.xml.Digest;
 import java.util.Comparator;
 
 /**
- * A point in a configuration's lineage: a term, and a version within it. Among the points of the
- * trunk, or of one branch, a later one has all acknowledged changes of an earlier one.
+ * A position in a configuration's lineage: a term, and a version within that term. On the trunk, or
+ * on one branch, a later position includes all acknowledged changes of an earlier position.
  */
 public record LinePosition(Epoch term, CibVersion version, Digest digest) {
 
@@ -24,8 +24,8 @@ public record LinePosition(Epoch term, CibVersion version, Digest digest) {
   }
 
   /**
-   * Whether this position has all changes of {@code other}: it is not earlier, or it has the same
-   * configuration. Spec: {@code HistoriesNode!Includes}.
+   * Whether this position has all changes of {@code other}. True if this position is not earlier,
+   * or if both have the same configuration. Spec: {@code HistoriesNode!Includes}.
    */
   boolean includes(LinePosition other) {
     return ORDER.compare(this, other) >= 0

@@ -19,10 +19,10 @@ import java.util.TreeMap;
  *
  * <p>Spec: {@code HistoriesNode}.
  *
- * @param branches the last change on each branch, by its DC
- * @param takeovers how many sets of survivors have begun a term by {@link Basis#TAKEOVER}
- * @param survivors the nodes that began the last term; empty if a majority began it
- * @param displaced for each node, the last round in which its configuration lost to another
+ * @param branches the last change on each branch, by the branch's DC
+ * @param takeovers how many groups of nodes have begun a term by {@link Basis#TAKEOVER}
+ * @param survivors the nodes that began the last term; empty if a majority began the term
+ * @param displaced for each node, the last join round that discarded the node's configuration
  */
 public record Lineage(
     LinePosition trunk,
@@ -38,26 +38,26 @@ public record Lineage(
   }
 
   /**
-   * This lineage, or empty if it is the {@code plain} lineage of this term and CIB. That one can be
-   * computed again, and so need not be stored.
+   * The lineage to store: empty if it equals the {@code plain} lineage of the term and CIB, which
+   * can be computed again.
    */
   public Optional<Lineage> unlessPlain(Epoch term, Cib cib) {
     return equals(plain(LinePosition.of(term, cib))) ? Optional.empty() : Optional.of(this);
   }
 
-  /** Whether the trunk has any term. False on a node whose stored CIB was erased. */
+  /** Whether a term has ever begun on the trunk. False after the stored CIB was erased. */
   public boolean isRooted() {
     return !trunk.term().equals(StoredCib.BEFORE_ALL);
   }
 
-  /** Whether a partition has ever begun a term that may conflict with another partition's. */
+  /** Whether a term has ever begun on a branch, so that partitions may have diverged. */
   public boolean hasBranched() {
     return !branches.isEmpty() || takeovers > 0 || isBranch(survivors);
   }
 
   /** Whether this lineage has all changes of {@code other}. Spec: {@code HistoriesNode!Covers}. */
   public boolean covers(Lineage other) {
-    // A node whose stored CIB was erased counts epochs from 1 again, so a low term may be new.
+    // A node whose CIB was erased counts epochs from 1 again, so a lower term may be the newer one.
     boolean comparable = other.isRooted() || !isRooted();
     return trunk.includes(other.trunk)
         && other.branches.entrySet().stream()
@@ -71,8 +71,8 @@ public record Lineage(
   }
 
   /**
-   * Merges the lineages of a join round into this one, whose configuration the round has chosen.
-   * Spec: {@code HistoriesNode!Joined}.
+   * The lineage after a join round has chosen this lineage's configuration: the lineages of all
+   * members are merged in. Spec: {@code HistoriesNode!Joined}.
    *
    * @param members the lineage of each member of the round
    */
@@ -97,7 +97,7 @@ public record Lineage(
         ImmutableSortedMap.copyOfSorted(losers));
   }
 
-  /** This lineage at the start of a term. Spec: {@code HistoriesNode!Begun}. */
+  /** This lineage after a new term has begun. Spec: {@code HistoriesNode!Begun}. */
   public Lineage begun(LinePosition start, Optional<Survivors> by) {
     boolean takesOver =
         by.filter(part -> part.basis() == Basis.TAKEOVER).isPresent() && !by.equals(survivors);
@@ -119,8 +119,8 @@ public record Lineage(
   }
 
   /**
-   * Whether this lineage records that the node's configuration lost to another in a round which
-   * {@code own}, the node's own lineage, lacks. The node may not have noticed that round.
+   * Whether a join round has discarded the node's configuration, perhaps unnoticed by the node:
+   * this lineage records the round, but the node's lineage {@code own} does not.
    */
   public boolean displaces(NodeName node, Lineage own) {
     return !Objects.equals(displaced.get(node), own.displaced.get(node));

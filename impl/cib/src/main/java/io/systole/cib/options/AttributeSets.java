@@ -38,7 +38,7 @@ public final class AttributeSets {
         cib.at("configuration", "crm_config").flatMap(this::configuredZone).orElse(ZoneOffset.UTC);
   }
 
-  /** The option {@code time-zone}. Sets with a rule are skipped: evaluating it needs the zone. */
+  /** The option {@code time-zone}. Sets with a rule are skipped, because rules need the zone. */
   private Optional<ZoneId> configuredZone(Element options) {
     return sets(options, SetKind.CLUSTER_OPTIONS).stream()
         .filter(set -> set.child("rule").isEmpty())
@@ -48,7 +48,6 @@ public final class AttributeSets {
         .flatMap(pair -> TimeZones.read(references.resolve(pair).attribute("value", "")));
   }
 
-  /** The cluster's time zone. */
   public ZoneId zone() {
     return zone;
   }

@@ -31,8 +31,8 @@ public final class ClusterOptions {
   }
 
   /**
-   * The options of a CIB from the sets without a rule. Access rights depend only on these options,
-   * so that nobody gains a right by waiting.
+   * The cluster options, ignoring all sets that have a rule. Access control uses these options, so
+   * that a date rule cannot change anybody's rights over time.
    *
    * @param cib the whole document
    */

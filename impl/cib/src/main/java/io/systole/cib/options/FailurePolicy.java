@@ -26,14 +26,14 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
   /** The time between a tolerated failure and the next try. */
   public static final Duration PAUSE = Duration.ofSeconds(2);
 
-  /** The most quick retries of a call. A recurring monitor then waits its full interval. */
+  /** The limit on quick retries. After these, a recurring monitor waits its full interval. */
   public static final int MAX_TRIES = 10;
 
   /** The options of this policy that an order passes to the executor. */
   public static final ImmutableList<OperationOption> OPTIONS =
       ImmutableList.of(MAX_FAIL_IGNORE, MAX_FAIL_RESTART, FAIL_ESCALATION);
 
-  /** The policy in the parameters of an order. */
+  /** Reads the policy from the {@code CRM_meta_} parameters of an order to the executor. */
   public static FailurePolicy ofOrder(
       String operation, long millis, Map<String, String> parameters) {
     Map<String, String> options = new LinkedHashMap<>();
@@ -45,8 +45,8 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
   }
 
   /**
-   * Adds the defaults to an operation's options. If the operation's own {@code on-fail} is no
-   * restart, defaults that would override it, such as {@code fail-escalation}, are dropped again.
+   * Adds the defaults to an operation's options. An explicit {@code on-fail} other than a restart
+   * wins over defaults such as {@code fail-escalation}, so these are then left out.
    *
    * @param defaults a function that adds the missing defaults to {@code own}
    */
@@ -79,7 +79,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return Math.min(wanted, MAX_TRIES);
   }
 
-  /** The pause before the next try; {@code failure} counts the tolerated failures so far. */
+  /** The pause before the next try, after the tolerated failure with the number {@code failure}. */
   public long pauseMillis(long failure) {
     if (intervalMillis == 0) {
       return PAUSE.toMillis();
@@ -87,7 +87,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return failure > MAX_TRIES ? intervalMillis : Math.min(intervalMillis, PAUSE.toMillis());
   }
 
-  /** The longest time that retries and their pauses add, if each try takes {@code tryMillis}. */
+  /** The time for all allowed retries and pauses, if each retry takes {@code tryMillis}. */
   public long addedMillis(long tryMillis) {
     long quick = Math.min(tolerated(), MAX_TRIES);
     return tolerated() * tryMillis
@@ -105,7 +105,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     if (!isLimited()) {
       return plain;
     }
-    // The history shows a failure before the fail count does, so assume at least 1.
+    // The fail count may lag behind the failure in the history, so assume at least 1.
     if (Math.max(counted, 1) <= restarts()) {
       return "";
     }
@@ -113,7 +113,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return escalation.equals("ban") ? "migrate" : escalation;
   }
 
-  /** How many monitor failures on a node lead to a restart, before the reaction escalates. */
+  /** How many monitor failures on a node only cause a restart; later failures escalate. */
   public int restarts() {
     return isRecurringMonitor() ? count(MAX_FAIL_RESTART) : 0;
   }

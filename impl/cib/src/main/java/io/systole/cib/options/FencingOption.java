@@ -90,7 +90,7 @@ public enum FencingOption implements CibOption {
     return facts;
   }
 
-  /** The option of that name, such as {@code pcmk_off_timeout}. */
+  /** Looks up an option by its name, such as {@code pcmk_off_timeout}. */
   public static Optional<FencingOption> of(String word) {
     return Optional.ofNullable(BY_WORD.get(word));
   }

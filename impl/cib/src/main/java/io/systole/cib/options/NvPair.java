@@ -41,7 +41,6 @@ public record NvPair(Element element) {
     return element.attribute("name", "");
   }
 
-  /** The pair's value; empty if the pair has no value. */
   public String value() {
     return element.attribute("value", "");
   }

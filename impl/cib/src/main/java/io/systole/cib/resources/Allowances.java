@@ -20,14 +20,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How many instances of each resource may be active. The ledger checks the scheduler's plans
- * against these limits, so this class shares no code with the scheduler's assignment.
+ * The limits on how many instances of each resource may be active. The ledger checks the
+ * scheduler's plans against these limits, so this class shares no code with the scheduler.
  *
  * @param basis the digest of the configuration that the limits were read from
- * @param resources the limits that differ from the default {@code other}, by configured resource id
+ * @param resources the limits by configured resource id; unlisted resources use {@code other}
  * @param machines for each guest node, the resource in which the guest runs
- * @param awaited for each remote or guest node, the resources that may have to start before its
- *     connection
+ * @param awaited for each remote or guest node, the resources that may have to start before the
+ *     node's connection
  * @param targets the nodes to which a resource may migrate, by configured resource id
  * @param nodes all configured nodes. Names of nodes are in lower case
  */
@@ -64,7 +64,7 @@ public record Allowances(
    */
   public record Allowance(int instances, int promoted, boolean anonymous, boolean needsFencing) {}
 
-  /** The limits of a CIB at the given time. Returns this object if it is still valid. */
+  /** Reads the limits of a CIB at the given time, or returns this object if they still apply. */
   public Allowances renewed(Cib cib, long nowEpochSeconds) {
     String digest = cib.configurationDigest().toString();
     return digest.equals(basis) && !cib.hasDateRule()
@@ -98,8 +98,8 @@ public record Allowances(
 
   /**
    * Whether an operation must wait until the DC knows which resources the remote node {@code
-   * unheard} holds. A migration need not wait, since its resource is known to run elsewhere. Nor
-   * need the start of a clone without {@code clone-max}.
+   * unheard} holds. Only starts and promotions may have to wait; a migrating resource is known to
+   * run elsewhere. A clone without {@code clone-max} may start at once.
    */
   public boolean waitsFor(NodeName unheard, String resource, String operation) {
     Allowance allowed = of(resource);
@@ -146,8 +146,8 @@ public record Allowances(
     }
 
     /**
-     * For each remote node, the resources that may have to start before its connection. If one of
-     * those may itself run on a remote node, the resources for all remote nodes are listed.
+     * For each remote node, the resources that may have to start before the node's connection. If
+     * such a resource may itself run on a remote node, the lists of all remote nodes are combined.
      */
     ImmutableSortedMap<NodeName, ImmutableSortedSet<String>> awaited() {
       if (connections.isEmpty()) {
@@ -246,7 +246,7 @@ public record Allowances(
           fencing);
     }
 
-    /** Whether the clone has a system service, whose instances are alike for lack of parameters. */
+    /** Whether the clone has a system service. Without parameters, all its instances are alike. */
     private boolean hasService(Element clone) {
       return clone
           .descendants()

@@ -22,7 +22,7 @@ public final class HoldableIds {
     this.allowed = Allowances.of(configuration);
   }
 
-  /** For each id, whether it is promotable. Fence devices and remote connections are left out. */
+  /** Maps each resource id to whether it is promotable. Omits fence devices and connections. */
   public static ImmutableSortedMap<String, Boolean> of(ResolvedConfiguration configuration) {
     HoldableIds all = new HoldableIds(configuration);
     configuration.element().child("resources").ifPresent(one -> one.children().forEach(all::add));

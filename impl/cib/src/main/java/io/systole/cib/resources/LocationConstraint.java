@@ -74,7 +74,7 @@ public final class LocationConstraint {
     return pattern.isPresent();
   }
 
-  /** The top-level resource {@code id} as a subject; empty unless the pattern selects it. */
+  /** Matches {@code rsc-pattern} against a top-level resource's id; empty if it is not selected. */
   public Optional<Subject> matched(String id) {
     if (pattern.isEmpty()) {
       return Optional.empty();

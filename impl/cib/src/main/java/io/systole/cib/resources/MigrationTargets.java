@@ -25,11 +25,11 @@ public final class MigrationTargets {
   private final List<NodeDefinition> nodes;
   private final boolean probes;
 
-  /** The node scores of location constraints for all roles, by the resource or tag they name. */
+  /** The node scores of the location constraints without a role, by resource or tag id. */
   private final ListMultimap<String, LocationConstraint.NodeScore> scores =
       MultimapBuilder.treeKeys().arrayListValues().build();
 
-  /** The constraints whose {@code resource-discovery} may forbid probes on unnamed nodes. */
+  /** The constraints whose {@code resource-discovery} may also forbid probes on other nodes. */
   private final List<LocationConstraint> restrictions = new ArrayList<>();
 
   public MigrationTargets(ResolvedConfiguration configuration) {
@@ -59,8 +59,8 @@ public final class MigrationTargets {
   }
 
   /**
-   * Whether it is harmless to probe the primitive on the node. It is if the cluster would probe it
-   * there anyway, or if one of its location constraints names the node.
+   * Whether probing the primitive on the node is harmless: either the cluster would probe there
+   * anyway, or a location constraint of the primitive names the node.
    */
   public boolean canProbe(String primitive, NodeName node) {
     return scoresOf(primitive, node).findAny().isPresent()

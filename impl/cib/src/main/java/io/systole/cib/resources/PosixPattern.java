@@ -8,8 +8,8 @@ import java.util.regex.PatternSyntaxException;
 
 /**
  * Translates POSIX extended regular expressions, which Pacemaker uses for names of nodes and
- * resources, into Java's. The two differ in bracket expressions: in POSIX a backslash, an opening
- * bracket and {@code &&} are literal there, and classes are written {@code [:digit:]}.
+ * resources, into Java patterns. The syntaxes differ inside brackets: POSIX takes a backslash, an
+ * opening bracket and {@code &&} literally, and writes classes as {@code [:digit:]}.
  *
  * <p>Some patterns, such as {@code (a+)+b}, cause catastrophic backtracking. So the number of
  * character reads per search is limited, and a search that exceeds the limit finds nothing.
@@ -21,7 +21,7 @@ public final class PosixPattern {
   /** The maximum nesting depth of groups. */
   public static final int MAX_DEPTH = 32;
 
-  /** The most character reads of one search. They take some hundredths of a second. */
+  /** The limit on character reads per search, reached after some hundredths of a second. */
   private static final int MAX_READS = 2_000_000;
 
   private final Pattern pattern;
@@ -187,7 +187,7 @@ public final class PosixPattern {
       case "cntrl" -> "\\p{Cntrl}";
       case "xdigit" -> "\\p{XDigit}";
       case "space" -> "\\s";
-      // An unknown class: the result is an invalid pattern.
+      // Pass an unknown class name through, so that Java rejects the pattern.
       default -> "\\p{" + name + "}";
     };
   }

@@ -41,8 +41,8 @@ final class Prerequisites {
   }
 
   /**
-   * The given primitives, and all primitives that may have to start before them. A primitive is
-   * also included if it is unclear whether it has to.
+   * The given primitives, and all primitives that may have to start before them. When in doubt, a
+   * primitive is included.
    */
   ImmutableSortedSet<String> of(Collection<String> primitives) {
     Traverser<String> traverser =
@@ -60,7 +60,7 @@ final class Prerequisites {
         sets.isEmpty()
             ? List.of(order.attribute("first", ""), order.attribute("then", ""))
             : sets.stream().flatMap(set -> set.children().stream()).map(Element::id).toList();
-    // An ordering of stops implies the reverse ordering of starts.
+    // If A must stop before B, then B must start before A. So record both directions.
     boolean bothWays =
         order.attribute("kind", "").equals("Serialize")
             || Stream.concat(

@@ -14,7 +14,7 @@ import io.systole.xml.Element;
 import java.util.Map;
 import java.util.Optional;
 
-/** The configuration of a CIB at a given time, with the readers of its parts. */
+/** A CIB's configuration at a given time, with access to its options, tags and references. */
 public final class ResolvedConfiguration {
 
   private final Element cib;
@@ -52,7 +52,6 @@ public final class ResolvedConfiguration {
     return sets;
   }
 
-  /** Returns the input on which rules are evaluated. */
   public RuleInput input() {
     return input;
   }

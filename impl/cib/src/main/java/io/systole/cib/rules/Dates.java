@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /** Parses and computes ISO 8601 dates and durations, in seconds. */
 public final class Dates {
 
-  /** The latest possible time. It is far enough from the end of a long to add to it safely. */
+  /** The latest possible time. It leaves room for additions without overflowing a long. */
   private static final long END_OF_TIME = Long.MAX_VALUE / 4;
 
   private Dates() {}
@@ -65,8 +65,8 @@ public final class Dates {
   }
 
   /**
-   * Compares a time with the ranges of a {@code date_spec}: 0 if the time is in all ranges,
-   * otherwise -1 if it is before the first missed range, or 1 if it is after that range.
+   * Compares a time with the ranges (years, months, ...) of a {@code date_spec}. Returns 0 if all
+   * match. Otherwise the first mismatch decides: -1 if the time is too early, 1 if too late.
    */
   static int compare(long epochSeconds, Element spec, ZoneId zone) {
     LocalDateTime at = LocalDateTime.ofInstant(Instant.ofEpochSecond(epochSeconds), zone);

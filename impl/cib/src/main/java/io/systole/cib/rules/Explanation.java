@@ -17,7 +17,7 @@ public record Explanation(
     return status == RuleStatus.IN_EFFECT;
   }
 
-  /** As XML: {@code <rule id="" holds="" reason="">} around its parts in the same form. */
+  /** The explanation as nested elements of the form {@code <rule id="" holds="" reason="">}. */
   public Element toXml() {
     return Element.builder(condition.name())
         .attribute("id", condition.attribute("id"))

@@ -164,12 +164,11 @@ public record Moment(LocalDateTime local, int offsetSeconds) {
     return local.toEpochSecond(ZoneOffset.UTC) - offsetSeconds;
   }
 
-  /** The same moment, as it is written in UTC. */
   public Moment inUtc() {
     return new Moment(local.minusSeconds(offsetSeconds), 0);
   }
 
-  /** Adds a duration, which may be negative, by the calendar; empty if out of range. */
+  /** Adds a duration, which may be negative; empty if the year is not from 1 to 9999. */
   public Optional<Moment> plus(IsoDuration span) {
     try {
       return valid(

@@ -92,7 +92,7 @@ public final class Rules {
     };
   }
 
-  /** Whether {@code moment} is in the future. If so, it is reported to {@code changes}. */
+  /** Whether {@code moment} is in the future. A future moment is passed to {@code changes}. */
   private static boolean before(long now, long moment, LongConsumer changes) {
     if (now < moment) {
       changes.accept(moment);

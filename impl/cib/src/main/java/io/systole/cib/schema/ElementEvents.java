@@ -16,8 +16,8 @@ final class ElementEvents implements Locator {
   private static final String NAMESPACE_DECLARATION = "xmlns";
 
   /**
-   * The maximum number of digits passed to the validator. More digits do not change the verdict,
-   * and the time to parse a number grows with the square of its length.
+   * Longer numbers are cut to this many digits for the validator. Cutting does not change whether a
+   * number is valid, and the time to parse a number grows with the square of its length.
    */
   private static final int MAX_DIGITS = 1000;
 

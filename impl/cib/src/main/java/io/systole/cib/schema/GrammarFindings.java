@@ -14,7 +14,7 @@ final class GrammarFindings implements ErrorHandler {
   /** Separates the problem from the expected content in the validator's messages. */
   private static final String EXPECTED = "; expected ";
 
-  /** In the validator's message on an invalid value, the text before what the value must be. */
+  /** Separates the problem from the requirement in the validator's messages about values. */
   private static final String DEMANDED = "; must ";
 
   private final ElementEvents events;

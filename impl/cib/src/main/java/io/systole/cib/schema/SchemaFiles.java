@@ -9,8 +9,8 @@ import java.io.InputStream;
 import java.net.URI;
 
 /**
- * The files of {@code schemas/} on the class path. The files refer to each other by relative URIs.
- * These do not resolve inside a jar, so a custom URI scheme makes them absolute.
+ * Resolves the files of {@code schemas/} on the class path. The files refer to each other by
+ * relative URIs, which do not resolve inside a jar. So a custom URI scheme makes them absolute.
  */
 public final class SchemaFiles extends AbstractResolver {
 

@@ -23,8 +23,8 @@ public final class SchemaGuard {
   private SchemaGuard() {}
 
   /**
-   * Turns an applied change into a refusal if it makes the configuration invalid. Earlier errors
-   * are tolerated while the CIB names the same grammar, so that it can be repaired in steps. Even
+   * Turns an applied change into a refusal if the change makes the configuration invalid. Existing
+   * errors are tolerated unless the grammar changes, so that a CIB can be repaired in steps. Even
    * with {@code validate-with="none"}, a new value must not contain {@code (hidden)}.
    */
   public static EditResult judged(Cib before, EditResult result) {
@@ -64,7 +64,7 @@ public final class SchemaGuard {
     return added.isEmpty() ? Optional.empty() : Optional.of(refused(added));
   }
 
-  /** Finds a new value with {@code (hidden)}, which must not overwrite the secret it masks. */
+  /** Finds a new value with the placeholder {@code (hidden)}, which would overwrite a secret. */
   private static Optional<Element> newPlaceholder(Element before, Element after) {
     return changed(before, after)
         .filter(one ->

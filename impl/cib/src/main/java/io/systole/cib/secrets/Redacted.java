@@ -6,9 +6,9 @@ import java.util.Collections;
 import java.util.Map;
 
 /**
- * Data in which each secret is replaced by {@link SecretNames#HIDDEN}. A secret is recognized by
- * the name of its setting, and that name is lost once the value is in a sentence. So code that
- * builds text from settings takes this type, and never sees a secret.
+ * Data in which each secret is replaced by {@link SecretNames#HIDDEN}. Secrets are recognized by
+ * the names of their settings, so they cannot be found later in a finished sentence. Code that
+ * builds text from settings therefore takes this type, and never sees a secret.
  *
  * @param <T> the type of the data
  */

@@ -38,7 +38,7 @@ public final class SecretNames {
           "hexadecimal_kg");
 
   /**
-   * Words too short to be searched like the parts above: {@code db_pass} and {@code dbPass} name
+   * Matches "pwd", and "pass" as a word of its own: {@code db_pass} and {@code dbPass} name
    * secrets, but {@code bypass} does not.
    */
   private static final Pattern WORDS =

@@ -99,7 +99,7 @@ public final class SecretRule {
         .toList();
   }
 
-  /** The secrets in a setting's value. Of {@code user:password}, the password is listed too. */
+  /** The secrets in a setting's value. A login {@code user:password} also yields the password. */
   public List<String> secrets(String name, String value) {
     return isSecret(name)
         ? List.of(value)
@@ -111,9 +111,9 @@ public final class SecretRule {
   }
 
   /**
-   * The name of the setting whose value is in an attribute. A pair has it in {@code name}, a rule
-   * expression in {@code attribute}, and a fencing level in {@code target-attribute}. With a {@code
-   * value-source}, a rule's value is only a name, and so is not secret.
+   * The name that decides whether an attribute's value is secret. For a pair this is {@code name},
+   * for a rule expression {@code attribute}, and for a fencing level {@code target-attribute}. An
+   * expression with {@code value-source} only names its value, so the result is then empty.
    */
   private static String settingName(Element element, String attribute) {
     return switch (attribute) {

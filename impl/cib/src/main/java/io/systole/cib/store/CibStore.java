@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keeps generations of a CIB in a folder, one file each. A generation is written under a temporary
- * name, synced and renamed, and then the folder is synced. So its file is either complete or
- * absent. Older generations are removed only afterwards. Not thread-safe.
+ * Keeps the latest versions (generations) of a CIB in a folder, one file each. A save writes a
+ * temporary file, syncs and renames it, and then syncs the folder. So each generation is either
+ * complete or absent. Older generations are removed only after the save. Not thread-safe.
  */
 public final class CibStore {
 
@@ -84,15 +84,16 @@ public final class CibStore {
   }
 
   /**
-   * Syncs a generation's file and the folder. A process that was killed during a save may have left
-   * the file readable but not on stable storage, and other nodes are about to rely on it.
+   * Syncs a loaded file and its folder, because other nodes are about to rely on this CIB. A
+   * process that was killed during a save may have left the file readable but not on stable
+   * storage.
    */
   private void makeSafe(String name) throws IOException {
     files.sync(name);
     files.syncFolder();
   }
 
-  /** Deletes the temporary file of a failed save. Returns an error text if that fails too. */
+  /** Deletes the temporary file of a failed save. Returns an error text, or "" on success. */
   private String freed() {
     try {
       files.delete(TEMPORARY);

@@ -10,7 +10,7 @@ import java.io.IOException;
  */
 public interface FileLayer {
 
-  /** The names in the folder, in any order. */
+  /** The names of the files in the folder, in any order. */
   ImmutableList<String> list() throws IOException;
 
   byte[] read(String name) throws IOException;

@@ -10,8 +10,9 @@ public sealed interface LoadResult {
   /**
    * The folder could be read.
    *
-   * @param stored the content of the newest intact file; empty if there is none
-   * @param damaged the newer, damaged files, now renamed; their content must come from other nodes
+   * @param stored the content of the newest intact file; empty if no file is intact
+   * @param damaged newer files that are damaged and were renamed; other nodes must supply their
+   *     content
    */
   record Loaded(Optional<StoredCib> stored, ImmutableList<Damage> damaged) implements LoadResult {}
 

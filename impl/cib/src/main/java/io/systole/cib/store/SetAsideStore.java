@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * When two partitions have both changed the configuration, one version loses. This class keeps each
- * such version in a file. Dismissing a file only renames it; only an administrator deletes it. Not
- * thread-safe.
+ * Stores the configurations that were set aside, one file each. A configuration is set aside when
+ * two partitions have both made changes and the other partition's configuration wins. This class
+ * can dismiss (rename) a file, but only an administrator deletes one. Not thread-safe.
  */
 public final class SetAsideStore {
 
@@ -76,7 +76,7 @@ public final class SetAsideStore {
     }
   }
 
-  /** Dismisses one of {@link #names}. Returns its new name, or empty if there is no such file. */
+  /** Renames a file so that {@link #names} omits it. Returns the new name, if the file exists. */
   public Optional<String> dismiss(String name) throws IOException {
     if (!names().contains(name)) {
       return Optional.empty();

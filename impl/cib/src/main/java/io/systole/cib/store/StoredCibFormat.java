@@ -16,12 +16,12 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The file format of a stored CIB: {@code <stored-cib>} around {@code <cib>}, and as the last line
- * a comment with the digest of all preceding bytes. Digest and content share one file, so they are
- * always replaced together.
+ * The file format of a stored CIB: {@code <stored-cib>} around {@code <cib>}, then a last line with
+ * an XML comment that has the digest of all preceding bytes. Digest and content share one file, so
+ * they are always replaced together.
  *
- * <p>Format 2 adds the lineage, and is written only if there is one. The lineage is stored in an
- * attribute, because a reader of format 1 treats a second child of {@code <stored-cib>} as damage.
+ * <p>Format 2 adds the lineage, and is used only for a CIB that has a lineage. The lineage is an
+ * attribute, because code for format 1 treats a second child of {@code <stored-cib>} as damage.
  */
 final class StoredCibFormat {
 

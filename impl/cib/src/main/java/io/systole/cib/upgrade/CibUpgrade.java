@@ -96,7 +96,7 @@ public final class CibUpgrade {
     return upgrade(cib, Stylesheet.read(document), GrammarName.newest());
   }
 
-  /** Upgrades no further than to {@code newest}, which is the first grammar of its generation. */
+  /** Upgrades up to {@code newest}, which must be the first grammar of a major version. */
   Upgraded upgradeTo(Element cib, GrammarName newest) throws UpgradeRefused {
     return upgrade(cib, Stylesheet.read(Xml.write(cib).getBytes(StandardCharsets.UTF_8)), newest);
   }

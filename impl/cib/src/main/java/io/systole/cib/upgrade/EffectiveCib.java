@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /**
- * A CIB as the scheduler has to read it. The scheduler knows the schemas from {@code pacemaker-3.0}
- * on, so an older configuration is upgraded in memory first (ADR 41). Safe to use from any thread.
+ * Prepares a CIB for the scheduler, which reads only the schemas from {@code pacemaker-3.0} on. An
+ * older configuration is upgraded in memory (ADR 41). Thread-safe.
  */
 public final class EffectiveCib {
 
@@ -27,8 +27,8 @@ public final class EffectiveCib {
 
   /**
    * The CIB with its configuration upgraded, or the CIB itself if it needs no upgrade. Status and
-   * version are kept. A configuration that no old schema accepts is not upgraded, because the steps
-   * are not defined for it.
+   * version are kept. A configuration that is invalid under all old schemas is not upgraded,
+   * because the upgrade stylesheets are defined only for valid input.
    */
   public static Element of(Element cib) {
     Optional<GrammarName> old =
@@ -57,8 +57,8 @@ public final class EffectiveCib {
   }
 
   /**
-   * Upgrades a CIB from the first schema that accepts it: the declared one or a later one. As in
-   * Pacemaker, a CIB may need a later schema than it declares.
+   * Upgrades a CIB, starting at the oldest schema from the declared one on that accepts the CIB. As
+   * in Pacemaker, a CIB may need a later schema than it declares.
    */
   private static Element upgrade(Element cib, GrammarName own) {
     return Stream.of(own, GrammarName.V1_3, NEWEST_UPGRADED)

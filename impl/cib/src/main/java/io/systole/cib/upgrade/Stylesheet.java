@@ -98,10 +98,10 @@ final class Stylesheet {
   }
 
   /**
-   * Applies the step.
+   * Transforms a CIB by this stylesheet.
    *
-   * @param to the schema of the final result
-   * @param report receives each change, for the administrator
+   * @param to the schema that the upgrade leads to
+   * @param report receives a description of each change, for the administrator
    */
   XdmNode apply(XdmNode cib, GrammarName to, Consumer<Upgraded.Change> report) {
     XdmDestination result = new XdmDestination();

@@ -57,7 +57,7 @@ public record IsoDuration(long years, long months, long days, long seconds) {
     return new IsoDuration(-years, -months, -days, -seconds);
   }
 
-  /** Its length in seconds, with months of 30 and years of 365 days. */
+  /** The duration in seconds, with months of 30 and years of 365 days. */
   public long totalSeconds() {
     return (365 * years + 30 * months + days) * 86400 + seconds;
   }

@@ -160,7 +160,7 @@ public final class Values {
         .findFirst();
   }
 
-  /** Skips a fraction, because Pacemaker uses only the whole part. */
+  /** Skips the decimal places of a number, because Pacemaker ignores them. */
   private static int afterFraction(String text, int from) {
     int at = text.startsWith(".", from) ? from + 1 : from;
     while (at > from && at < text.length() && isDigit(text.charAt(at))) {

@@ -31,7 +31,7 @@ public final class CibXPath {
   /** The maximum nesting depth of parentheses and predicates. */
   public static final int MAX_DEPTH = 32;
 
-  /** The limit on names, numbers and strings in an XPath, and thus on its steps and operators. */
+  /** The most names, numbers and strings in an XPath. This also limits steps and operators. */
   public static final int MAX_PARTS = 512;
 
   private static final int PARTS_PER_VISIT = 16;
@@ -96,7 +96,7 @@ public final class CibXPath {
     return matches(root, new XPathBudget());
   }
 
-  /** The selected elements, charged to a budget that several expressions share. */
+  /** The selected elements. Visits count against {@code budget}, which expressions may share. */
   public ImmutableList<Match> matches(Element root, XPathBudget budget) throws CibException {
     ImmutableList.Builder<Match> matches = ImmutableList.builder();
     for (Object found : evaluated(new XPathNode.Document(root, budget, visitCost))) {

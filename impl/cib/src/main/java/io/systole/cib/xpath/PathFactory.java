@@ -16,9 +16,9 @@ import org.jaxen.expr.Step;
 import org.jaxen.expr.UnionExpr;
 
 /**
- * Creates the parts of an expression that sort nodes into document order. Jaxen's own versions
- * search all siblings at each comparison, and so take quadratic time. These versions compare stored
- * positions.
+ * Replaces Jaxen's location paths and unions, which sort their results into document order. Jaxen's
+ * classes search all siblings at each comparison, and so take quadratic time. The replacements
+ * compare stored positions.
  */
 @SuppressWarnings("deprecation") // the library still calls simplify()
 final class PathFactory extends DefaultXPathFactory {

@@ -12,8 +12,8 @@ import org.jaxen.function.SubstringBeforeFunction;
 import org.jaxen.function.TranslateFunction;
 
 /**
- * The functions of XPath 1.0, without Jaxen's extensions, one of which parses further expressions.
- * Substring searches are charged to the budget by the lengths of both strings.
+ * The functions of XPath 1.0. Jaxen's extension functions are left out, because one of them parses
+ * further expressions. A substring search costs budget by the product of both strings' lengths.
  */
 final class StringFunctions extends XPathFunctionContext {
 

@@ -4,9 +4,9 @@ package io.systole.cib.xpath;
 public final class XPathBudget {
 
   /**
-   * How many elements, attributes and values one request may visit. That takes some tenths of a
-   * second. A visit counts several times in an expression with many names and values, since the
-   * visited XML node may be compared with each of them.
+   * How many elements, attributes and values one request may visit, which takes some tenths of a
+   * second. In an expression with many names and values each visit counts several times, because
+   * the visited XML node may be compared with every name and value.
    */
   public static final long MAX_VISITS = 2_000_000;
 

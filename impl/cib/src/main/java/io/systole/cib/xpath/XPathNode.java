@@ -176,7 +176,7 @@ abstract sealed class XPathNode {
       spend(1);
     }
 
-    /** Charges the reading of a value. A long value costs more, since it may be copied. */
+    /** Charges a value to the budget. A long value costs more, because it may be copied. */
     String read(String value) {
       spend(1 + value.length() / CHARACTERS_PER_VISIT);
       return value;

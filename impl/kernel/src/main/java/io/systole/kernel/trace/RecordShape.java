@@ -90,13 +90,13 @@ final class RecordShape {
     }
   }
 
-  /** Whether a trace omits a component: it is {@code OmittedIfEmpty}, and is empty or 0. */
+  /** Whether to omit a component: true if marked {@code OmittedIfEmpty} and empty or 0. */
   boolean omits(int index, @Nullable Object value) {
     return (Optional.empty().equals(value) || Long.valueOf(0).equals(value))
         && components[index].isAnnotationPresent(OmittedIfEmpty.class);
   }
 
-  /** Whether the record is a variant of a sealed interface, so that its name must be written. */
+  /** Whether the record implements a sealed interface, so the JSON must name the record's type. */
   boolean isVariant() {
     return variant;
   }

@@ -42,7 +42,7 @@ public record StateChange(String path, Json before, Json after) {
     }
   }
 
-  /** Whether two JSON objects have the same {@code type}. Otherwise they differ as a whole. */
+  /** Whether two JSON objects have the same {@code type}, so their members can be compared. */
   private static boolean isSameKind(
       ImmutableMap<String, Json> one, ImmutableMap<String, Json> other) {
     return one.getOrDefault("type", Json.MISSING).equals(other.getOrDefault("type", Json.MISSING));

@@ -32,8 +32,8 @@ public record TraceHeader(
   public static final String EXPECTED = "expected";
 
   /**
-   * The key in {@code constants} for the number of the first isolated step. From there on, each
-   * step stands alone and is not part of a run.
+   * The key in {@code constants} for the number of the first isolated step. That step and all later
+   * steps are independent of each other, and do not form a run.
    */
   public static final String SINGLE_STEPS = "single-steps";
 

@@ -15,12 +15,11 @@ import java.util.regex.Pattern;
 
 /**
  * Merges several traces of one run, such as one trace per process. The result keeps the order of
- * each trace, and no message is received before it was sent. Where that leaves a choice, the traces
- * take turns.
+ * each trace, and no message is received before it was sent. Otherwise the traces take turns.
  *
- * <p>Invalid lines are kept, so that {@link TraceReader} reports them. Traces of running processes
- * are read one after another, so a trace may receive a message that the sender's trace does not
- * have yet. The receiving trace is cut off at that point.
+ * <p>Invalid lines are kept, so that {@link TraceReader} reports them. If the processes are still
+ * running, one trace may show the receipt of a message that was sent after the sender's trace was
+ * read. The receiver's trace is then cut off before that receipt.
  */
 public final class TraceMerge {
 
@@ -139,7 +138,7 @@ public final class TraceMerge {
     }
   }
 
-  /** The trace to continue with: the least advanced trace that waits for no message. */
+  /** The trace with the fewest merged lines whose next step awaits no unsent message. */
   private Optional<Part> next() {
     Optional<Part> ready = Optional.empty();
     Optional<Part> waiting = Optional.empty();
@@ -162,12 +161,12 @@ public final class TraceMerge {
     if (parts.stream().noneMatch(part -> part.cut)) {
       return waiting;
     }
-    // The remaining steps wait for messages that were sent in the cut-off end of a trace.
+    // The remaining steps await messages from lines that were cut off, so drop these steps too.
     parts.forEach(part -> part.cut = true);
     return Optional.empty();
   }
 
-  /** Whether the message is from a later step than the last one in its sender's trace. */
+  /** Whether the message was sent after the last step that the sender's trace contains. */
   private boolean isAfterTheEnd(String id) {
     String[] parts = id.split("/", -1);
     if (parts.length != 4) {
@@ -186,7 +185,7 @@ public final class TraceMerge {
     sent.addAll(line.sends());
   }
 
-  /** The merged header: a copy of the first, with the nodes and specifications of all headers. */
+  /** A copy of the first header, with the nodes and specifications of all headers. */
   private static Json.Members header(List<Json.Members> headers) {
     Set<String> nodes = new TreeSet<>();
     Set<String> specs = new TreeSet<>();

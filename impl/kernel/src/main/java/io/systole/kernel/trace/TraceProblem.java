@@ -20,7 +20,7 @@ public record TraceProblem(Kind kind, long line, String detail) {
     BROKEN_INDEX,
     /** {@code seq} is not consecutive over a machine's steps. */
     BROKEN_SEQUENCE,
-    /** A step does not begin in the state in which the previous step ended. */
+    /** A step does not begin in the state in which the machine's previous step ended. */
     BROKEN_CHAIN,
     /** A state or a step does not match its digest. */
     WRONG_DIGEST,

@@ -145,7 +145,7 @@ public final class TraceReader {
     }
   }
 
-  /** Checks the digest over all fields of a step except {@code i}, which a merge renumbers. */
+  /** Checks a step's digest. It omits the index {@code i}, since merging traces renumbers steps. */
   private void checkWhole(String who, Json.Members step) {
     String actual =
         CanonicalJson.digest(
@@ -165,7 +165,7 @@ public final class TraceReader {
       for (Json send : sends) {
         String message = CanonicalJson.json(send);
         sent.add(message.substring(1, message.length() - 1));
-        // Two processes of a node that started in the same millisecond may use the same message id.
+        // Add the machine's name: two processes started in one millisecond may share message ids.
         if (!senders.add(text(step, "machine") + " " + message)) {
           problem(Kind.MESSAGE_SENT_TWICE, message);
         }
@@ -173,7 +173,7 @@ public final class TraceReader {
     }
   }
 
-  /** Reports received messages that nobody sent. A partial trace may lack the sending process. */
+  /** Reports received messages that were never sent, unless a partial trace omits the sender. */
   private void judgeUnknown() {
     for (Unknown received : unknown) {
       String[] id = received.message().split("/", -1);

@@ -53,7 +53,6 @@ record TraceShape(ImmutableMap<String, Kind> fields, ImmutableList<String> optio
               .buildOrThrow(),
           ImmutableList.of("initial", "refused", "digest"));
 
-  /** The required type of a field. */
   enum Kind {
     ANY,
     TEXT,

@@ -26,7 +26,7 @@ public final class TraceWriter implements Trace {
   }
 
   /**
-   * Writes the header of a trace that hides some values. Digests cover the written values.
+   * Writes the header of a trace in which some values are replaced, before digests are computed.
    *
    * @param shown a function that replaces a value before it is written, at any depth
    */
@@ -36,7 +36,7 @@ public final class TraceWriter implements Trace {
     lines.accept(CanonicalJson.json(header));
   }
 
-  /** A machine's last state and its digest, so that the next step need not compute it again. */
+  /** A machine's last state with its digest, cached for the machine's next step. */
   private record Last(Object state, String digest) {}
 
   @Override
