@@ -23,7 +23,7 @@ import java.util.Optional;
 final class FencingTraining {
   private FencingTraining() {}
 
-  /** Requests a fencing of {@code lost}, which is outside the view. Returns whether it began. */
+  /** Requests a fencing of the absent node {@code lost}. Returns whether the fencing began. */
   static boolean begins(View view, NodeName lost) {
     NodeName self = view.members().first();
     Epoch epoch = new Epoch(1, self);

@@ -28,7 +28,7 @@ import java.util.Optional;
 
 /**
  * Simulates the loss of a node up to the start of its fencing, so that the class archive has this
- * code. The node that makes the archive loses no peer.
+ * code. The training run that makes the archive has no real loss of a node.
  */
 final class LossTraining {
   private static final String CIB =

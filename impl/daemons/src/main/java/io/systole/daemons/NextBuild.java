@@ -26,7 +26,7 @@ final class NextBuild {
     this.command = command;
   }
 
-  /** Loads the code for the replacement while the files of this build still exist. */
+  /** Loads the code that replaces this process, before an update can remove that code's files. */
   synchronized void prepare() {
     if (succession.isEmpty()) {
       succession = Optional.of(new ProcessReplacement(command.get()));

@@ -95,7 +95,6 @@ public final class Systoled {
     System.exit(exit.status());
   }
 
-  /** Runs until the process is asked to stop. */
   Exit run(List<String> arguments) {
     ImmutableList<String> names =
         ImmutableList.<String>builder()
@@ -129,7 +128,8 @@ public final class Systoled {
   }
 
   /**
-   * The executor stores nothing in the state folder, and has to start when that disk has failed.
+   * Checks the state folder's format. The executor stores nothing in that folder, and has to start
+   * even if the folder's disk has failed.
    */
   private static Optional<String> formatRefusal(String role, NodeConfiguration configuration) {
     return role.equals(ExecutorRole.NAME)
@@ -273,7 +273,6 @@ public final class Systoled {
     }
   }
 
-  /** Runs roles in this process until they have ended. */
   private Exit host(
       ImmutableList<Role> roles, NodeConfiguration configuration, CompletableFuture<Exit> ended) {
     RoleHost.Surroundings surroundings =
@@ -364,7 +363,7 @@ public final class Systoled {
         (misconfigured ? Exit.CONFIGURATION : Exit.INTERNAL).status());
   }
 
-  /** An uncaught exception ends the process; while roles close, only one of the main thread. */
+  /** Ends the process, except if the roles are closing and the failed thread is not "main". */
   private static void uncaught(Throwable cause) {
     Thread thread = Thread.currentThread();
     try {

@@ -109,7 +109,6 @@ public final class RequestGate {
     }
   }
 
-  /** Describes a CIB part by its innermost element, for an error message. */
   private static String words(Element part) {
     Element inner = part;
     while (!inner.children().isEmpty()) {
@@ -204,7 +203,7 @@ public final class RequestGate {
 
     @Override
     public void reply(Element answer) {
-      // The answer comes from the role's loop, which must not wait for the CIB manager.
+      // The role's loop calls this method, and must not wait for the CIB manager's permissions.
       Thread.ofVirtual()
           .name("filter")
           .start(() -> {

@@ -53,8 +53,8 @@ final class AttributeManager {
   private final PublishedAttributes published;
 
   /**
-   * Subscriptions that wait until the other nodes' attributes have arrived. Given an incomplete
-   * list, a DC would delete the missing attributes from the CIB.
+   * Subscribe requests that wait until the other nodes' attributes have arrived. A DC that received
+   * an incomplete list of attributes would delete the missing ones from the CIB.
    */
   private final List<IpcRequest> subscribing = new ArrayList<>();
 
@@ -130,7 +130,7 @@ final class AttributeManager {
     AttributeKey hold = new AttributeKey(node, PromotionAttributes.hold(resource));
     if (machine.state().table().text(hold).isPresent()) {
       AttributeEdit removal = AttributeEdit.parse(hold, Optional.empty(), CibWritePolicy.UNSAID);
-      // If this is refused because too many changes wait, the agent's next update retries it.
+      // If too many changes wait, the removal is refused. The next score update retries it.
       machine.step(
           new AttributesEvent.ChangeRequested(++handles, removal), new Cause.Local("score"));
     }
@@ -213,7 +213,7 @@ final class AttributeManager {
                   id.orElseThrow(), AttributesMessageCodec.encode(multicast.message())));
       case AttributesEffect.ReplyToClient reply -> answer(reply);
       case AttributesEffect.NotifySubscribers changed -> {
-        // Skip the delay for a value from another node's snapshot: it may long be in the CIB.
+        // Skip the delay for a value from another node's snapshot: the CIB may already have it.
         if (merging) {
           published.publish(changed.key());
         } else {
@@ -242,7 +242,6 @@ final class AttributeManager {
     }
   }
 
-  /** Receives the views and messages of the attribute managers' group. */
   private final class Members implements EngineListener {
 
     @Override

@@ -16,10 +16,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * The attributes that subscribers, and thus the CIB, receive. Private attributes are left out, and
- * a change of an attribute that has a delay is held back. All nodes' values of one attribute share
- * a timer, so that a fault that the nodes notice one after another moves no resource. Only the
- * role's event loop may use this.
+ * The attributes that subscribers, and thus the CIB, receive. Private attributes are left out. If
+ * an attribute has a delay, its changes are held back, with one timer for all nodes' values. So no
+ * resource moves when the nodes notice the same fault one after another. Only the role's event loop
+ * may use this.
  */
 final class PublishedAttributes {
 
@@ -63,7 +63,7 @@ final class PublishedAttributes {
     held.add(key);
   }
 
-  /** Publishes the present value at once. */
+  /** Sends the attribute's present value to the subscribers, without the attribute's delay. */
   void publish(AttributeKey key) {
     AttributeTable now = table.get();
     Optional<String> text = now.publication(key).isPrivate() ? Optional.empty() : now.text(key);

@@ -23,16 +23,17 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Undoes the temporary change of a command that has ended, or that has lost its node or its target.
- * The local CIB manager knows from the open connection that a command runs. The other CIB managers
- * see only whether the command's node is a member. Several nodes may propose the same undoing. Each
- * proposal is bound to one version, so only one succeeds.
+ * Undoes the temporary change of a command that has ended, or whose own node or target node has
+ * left. On the command's node, an open connection to the CIB manager shows that the command runs.
+ * The other CIB managers see only whether the command's node is a member. Several nodes may propose
+ * to undo the same change. Each proposal applies to one CIB version only, so only one proposal
+ * succeeds.
  *
  * <p>Only the loop of the CIB manager may use this.
  */
 final class AbandonedChanges {
 
-  /** The pause between attempts. An attempt fails if it is overtaken or its term ends. */
+  /** The pause between attempts to undo. Another change or a term's end can fail an attempt. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private final RoleContext context;
@@ -52,7 +53,7 @@ final class AbandonedChanges {
     this.proposer = proposer;
   }
 
-  /** Adds this node and the client's connection to the author of a temporary change. */
+  /** Records in a temporary change's author from which node and connection the change came. */
   CibChange tied(CibChange change, Peer client) {
     if (!(change.author().orElse(Author.Simple.ADMINISTRATOR) instanceof Author.Command command)) {
       return change;
@@ -102,7 +103,7 @@ final class AbandonedChanges {
     }
   }
 
-  /** The ids of the abandoned elements. Empty without a term, since nothing can change then. */
+  /** The ids of the CIB elements to undo. Empty without a term, since nothing can change then. */
   private Set<String> abandoned() {
     Set<String> ids = new TreeSet<>();
     if (!changes.isEmpty() && replica.get().hasTerm()) {

@@ -23,7 +23,7 @@ final class CachedAnswer {
   /** Recompute only when the CIB is unchanged for this long, so as not to slow a recovery. */
   private static final Duration CALM = Duration.ofSeconds(5);
 
-  /** A request for an older answer has it recomputed, since rules depend on the time. */
+  /** A request recomputes a cached answer older than this: CIB rules may depend on the time. */
   private static final Duration FRESH = Duration.ofMinutes(1);
 
   /** The answer is no longer kept current if no request has come for this long. */
@@ -49,7 +49,7 @@ final class CachedAnswer {
     this.present = present;
   }
 
-  /** Replies at once: with the cached answer for the present CIB, or else an empty element. */
+  /** Replies at once with the cached answer, or with an empty answer if none fits this CIB. */
   void requested(IpcRequest request, Element question, CibUser user) {
     asked = Optional.of(new Asked(question, user, now()));
     Optional<Kept> valid =

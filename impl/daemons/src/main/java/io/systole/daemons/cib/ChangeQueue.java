@@ -32,16 +32,15 @@ import java.util.function.Supplier;
 
 /**
  * Queues the changes of this node's clients. The configuration that a change would produce is
- * validated here against the schema, on this node only. The change is then proposed for exactly the
- * version that was checked. If another change overtakes it, it is validated again.
+ * validated against the schema, on this node only. The change is then proposed for exactly the CIB
+ * version that was checked. If another change is applied first, the validation is repeated.
  *
- * <p>Each change is proposed only when the previous change has its place in the agreed order, so
- * that no change is based on a replaced version. Changes of the status are not validated and do not
- * wait. Only the loop of the CIB manager may use this. See docs/adr/0016.
+ * <p>A change is proposed only after the engine has delivered the previous one, so that no change
+ * is based on a replaced version. Changes of the status are not validated and do not wait. Only the
+ * loop of the CIB manager may use this. See docs/adr/0016.
  */
 final class ChangeQueue {
 
-  /** The most changes that may wait in the queue. */
   static final int MAX_WAITING = CibState.MAX_PROPOSALS;
 
   /** How often other changes may overtake a change before its client receives an error. */

@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 
 /**
  * Speeds up this process's first change of the configuration, by compiling the schema and loading
- * the date formatter in advance. Agents of databases make such a change in a promotion, and {@code
- * pgsql} sleeps for a second if the change takes over 0.1 s. Without a promotable clone nothing is
- * loaded, which saves memory. Only the event loop may use this.
+ * the date formatter in advance. Agents of databases change the configuration during a promotion,
+ * and {@code pgsql} sleeps for a second if the change takes over 0.1 s. Without a promotable clone
+ * nothing is loaded, which saves memory. Only the event loop may use this.
  */
 final class ChangeWarmUp {
   private final Consumer<Runnable> background;
@@ -29,7 +29,7 @@ final class ChangeWarmUp {
     }
   }
 
-  /** Detects a promotable clone by an operation with a role, so no rule must be evaluated. */
+  /** Looks for a clone with an {@code <op role="">}, which avoids evaluating the CIB's rules. */
   private static boolean hasPromotableClone(Cib cib) {
     return cib.configuration().child("resources").stream()
         .flatMap(resources -> resources.children().stream())

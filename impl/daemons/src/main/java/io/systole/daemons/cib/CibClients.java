@@ -65,7 +65,7 @@ final class CibClients {
     return lastNumber;
   }
 
-  /** The number for a change whose outcome no client awaits. */
+  /** Returns a new proposal number for a change whose outcome no client awaits. */
   long unawaitedChange() {
     return ++lastNumber;
   }
@@ -101,10 +101,10 @@ final class CibClients {
   }
 
   /**
-   * Sends the new CIB to subscribers. For a slow reader a newer CIB replaces the queued one, so it
-   * blocks nobody. But a client must receive a CIB with its own change before the reply to that
-   * change. So that CIB is queued under a unique key, and no newer CIB replaces it. There is at
-   * most one such CIB per reply that the client awaits.
+   * Sends the new CIB to subscribers. A slow subscriber blocks nobody, since a newer CIB replaces
+   * the CIB in its queue. One exception: a client must receive a CIB with its own change before the
+   * reply to that change. That CIB is queued under a unique key, so that nothing replaces it. A
+   * client's queue has at most one such CIB per awaited reply.
    */
   void publish(CibState before, Step<CibState, CibEffect> step) {
     CibState after = step.state();
@@ -145,7 +145,7 @@ final class CibClients {
     }
   }
 
-  /** The notifications of one step, built once for all subscribers that see the same CIB. */
+  /** The events for subscribers after one step of the replica, built once per user. */
   private static final class Notices {
 
     private final CibState before;

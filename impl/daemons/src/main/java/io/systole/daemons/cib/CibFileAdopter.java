@@ -34,7 +34,10 @@ import java.util.logging.Logger;
  */
 record CibFileAdopter(Checkpoints checkpoints, CibStore store, Path aside, Logger log) {
 
-  /** Returns the CIB with which the node starts. That CIB is on disk when this returns. */
+  /**
+   * Adopts a replaced or deleted cib.xml. Returns the CIB with which the node starts, which is on
+   * disk by then.
+   */
   StoredCib obey(StoredCib stored) throws RoleException {
     try {
       Optional<StoredCib> wanted = wanted(stored);
@@ -60,7 +63,7 @@ record CibFileAdopter(Checkpoints checkpoints, CibStore store, Path aside, Logge
     };
   }
 
-  /** Handles a cib.xml from a release that kept no record. The file may be old or cut off. */
+  /** Handles a cib.xml whose digest an earlier release did not record. It may be old or cut off. */
   private Optional<StoredCib> unrecorded(StoredCib stored) throws IOException, RoleException {
     if (stored.equals(StoredCib.NOTHING)) {
       return replacement(stored, read());
@@ -76,8 +79,8 @@ record CibFileAdopter(Checkpoints checkpoints, CibStore store, Path aside, Logge
   }
 
   /**
-   * The CIB to store for a replaced file. It keeps the stored CIB's term only if its version is
-   * newer, so that an old file does not overrule the CIB of other nodes.
+   * The CIB to store for a replaced cib.xml. It keeps the stored CIB's term only if the file's
+   * version is newer than the stored one, so that an old file does not overrule other nodes' CIBs.
    */
   private static Optional<StoredCib> replacement(StoredCib stored, Cib found) {
     Epoch term = isNewer(found, stored) ? stored.term() : StoredCib.BEFORE_ALL;

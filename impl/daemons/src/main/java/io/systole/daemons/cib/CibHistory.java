@@ -44,9 +44,9 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The last configurations of this node, each with its author, time and difference. Nothing depends
- * on the history, so an entry that cannot be stored or read is only logged. Only the loop may use
- * this; a worker writes the files.
+ * The last configurations of this node, each with its author, its time and its difference from the
+ * one before. Nothing depends on this history, so a failure to store or read an entry is only
+ * logged. Only the loop may use this; a worker writes the files.
  *
  * <p>Entries are in files, and are cached only while memory suffices: fifty large configurations
  * that have little in common would fill the heap.
@@ -58,7 +58,7 @@ final class CibHistory implements AutoCloseable {
 
   private static final String SUFFIX = ".xml.gz";
 
-  /** Precedes {@link #SUFFIX} for a change that no administrator has made. */
+  /** Marks the file of a change that no administrator has made, as in "7.automatic.xml.gz". */
   private static final String AUTOMATIC = ".automatic";
 
   private static final int LONGEST_LINE = 1 << 14;
@@ -165,7 +165,6 @@ final class CibHistory implements AutoCloseable {
       unwritten = Optional.empty();
     }
 
-    /** The short form of the entry, for a list. */
     Optional<Element> line() {
       Optional<Element> known = unwritten.map(Entry::line).or(() -> line);
       if (known.isPresent()) {
@@ -207,7 +206,7 @@ final class CibHistory implements AutoCloseable {
     if (event instanceof CibEvent.Delivered delivered
         && delivered.message() instanceof CibMessage.Propose propose) {
       CibChange change = propose.change();
-      // A change with an epoch comes from the DC, so its author is the cluster.
+      // Only the DC sends changes with an epoch. Without a named author, they are the cluster's.
       Optional<Author> author =
           change.author().or(() -> change.epoch().map(_ -> Author.Simple.CLUSTER));
       String user = change.userName().orElse("hacluster");
@@ -246,9 +245,9 @@ final class CibHistory implements AutoCloseable {
   }
 
   /**
-   * Drops the entries beyond the limits, and returns their files. When an administrator's entry is
-   * dropped, all older entries go too. So a gap between two kept entries can hide only automatic
-   * changes.
+   * Drops the entries beyond {@code MAX_COUNT}, and returns their file names. When an
+   * administrator's entry is dropped, all older entries go too. So any entries that are missing
+   * between two kept entries were automatic changes.
    */
   private List<String> dropOldest() {
     List<String> dropped = new ArrayList<>();

@@ -51,7 +51,6 @@ public final class CibRole implements Role {
 
   public static final String NAME = "cib";
 
-  /** The group of the replicas. */
   private static final String GROUP = "cib";
 
   /** The pause before the CIB manager rejoins its group after it has left or lost it. */
@@ -78,7 +77,6 @@ public final class CibRole implements Role {
     FileLayer open(RoleContext context) throws IOException;
   }
 
-  /** The parts that exist while the role runs. */
   private record Running(
       RoleContext context,
       Runner<CibState, CibEvent, CibEffect> replica,
@@ -235,8 +233,8 @@ public final class CibRole implements Role {
   }
 
   /**
-   * Reports an overdue disk write to the replica, so that the present round does not wait for this
-   * node's promise. Called again for each later round.
+   * Reports an overdue write of the CIB to the replica, so that the present round stops waiting for
+   * this node to confirm that write. Called again for each later round.
    */
   private void withholdPromise() {
     if (running.filter(now -> now.disk().isOverdue() && now.state().owesPromise()).isPresent()) {
@@ -264,7 +262,7 @@ public final class CibRole implements Role {
     CibEvent.SynchroniseOrdered order = CibMessages.readOrder(request.body());
     held.ordered(order.epoch(), request.body());
     Step<CibState, CibEffect> step = step(order, new Cause.Local("request"));
-    // Register the request only now: the step has answered any order that this supersedes.
+    // Register the request only after the step, which has answered any superseded request.
     if (step.refusal().isPresent()) {
       request.fail(CibMessages.error(step.refusal().get()));
     } else {
@@ -277,7 +275,7 @@ public final class CibRole implements Role {
     CibState before = now.state();
     Runner.Result<CibState, CibEffect> result = now.replica().step(event, cause);
     now.history().follow(before.copy().cib(), now.state().copy().cib(), event);
-    // Clients receive the new CIB before the acknowledgement of their change.
+    // Publish before the effects, so a client sees the new CIB before the reply to its change.
     clients.publish(before, result.step());
     remote.ifPresent(access -> access.follow(now.state().copy().cib().root()));
     Iterator<MessageId> sends = result.sends().iterator();
@@ -353,7 +351,7 @@ public final class CibRole implements Role {
     publishNotices();
   }
 
-  /** Handles a replica that differs from another. Rejoining the group forces a new round. */
+  /** Logs that this CIB differs from another node's, and forces a new round by rejoining. */
   private void diverged(Running now, CibEffect.ReportDivergence divergence) {
     now.context()
         .log()

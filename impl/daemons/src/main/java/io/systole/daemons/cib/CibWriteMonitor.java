@@ -12,8 +12,8 @@ final class CibWriteMonitor implements AutoCloseable {
   static final Duration STORE_LIMIT = Duration.ofSeconds(10);
 
   /**
-   * The limit instead if the previous write was slow, too. Without it, a cluster whose disks are
-   * all slow could never begin a term.
+   * Replaces {@code STORE_LIMIT} if the previous write was slow, too. Without this longer limit, a
+   * cluster whose disks are all slow could never begin a term.
    */
   static final Duration SLOW_STORE_LIMIT = Duration.ofSeconds(30);
 

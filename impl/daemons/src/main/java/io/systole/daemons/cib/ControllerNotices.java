@@ -26,7 +26,7 @@ final class ControllerNotices {
     this.held = held;
   }
 
-  /** Sends a new subscriber the present notices. A healthy replica has none to send. */
+  /** Sends a newly subscribed controller any held changes, disk fault and other notices. */
   void subscribed(Cib cib, CibWriteMonitor disk) {
     if (held.any()) {
       clients.notifyController(held.event(), cib);

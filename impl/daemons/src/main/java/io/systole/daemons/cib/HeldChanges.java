@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tracks why this replica refuses changes of the configuration. If no term can begin before a
- * fencing, it holds each refused change while the client waits to repeat it. Meanwhile the
+ * Tracks why this replica refuses changes of the configuration. If no term can begin until a node
+ * is fenced, each refused change is held here while its client waits to repeat it. Meanwhile the
  * controller may fence with the devices that the held changes would configure (docs/adr/0040).
  *
  * <p>Only the loop of the CIB manager may use this.
@@ -44,17 +44,17 @@ final class HeldChanges {
 
   private record Round(Epoch epoch, TermObstacle obstacle) {}
 
-  /** Remembers the obstacle to a term, if any, in this node's request for a round. */
+  /** Remembers why no term can begin, if the controller's {@code <synchronise>} has a reason. */
   void ordered(Epoch epoch, Element order) {
     ordered = TermCodec.obstacle(order).map(obstacle -> new Round(epoch, obstacle));
   }
 
-  /** Adds to a round's first message, for the other replicas, why no term can begin. */
+  /** Adds the reason why no term can begin to a round's first message to the other replicas. */
   Element explained(Epoch epoch, Element opening) {
     return TermCodec.withObstacle(opening, of(ordered, epoch));
   }
 
-  /** Remembers why the round that this replica has just joined begins no term, if so. */
+  /** Remembers why no term can begin, if the first message of the new round has a reason. */
   void opened(Epoch epoch, Element opening) {
     present = TermCodec.obstacle(opening).map(obstacle -> new Round(epoch, obstacle));
   }
@@ -64,8 +64,8 @@ final class HeldChanges {
   }
 
   /**
-   * The error for a change that is refused for lack of a term. A client that will wait is
-   * remembered. A DC of an older version gives no reason, so the error is then a general one.
+   * Builds the error for a change that is refused for lack of a term, and remembers the client if
+   * it will wait. The error is general if a DC of an older version has given no reason.
    */
   IpcError refuse(CibState state, IpcRequest request) {
     Optional<TermObstacle> obstacle = of(present, state.copy().seen());
@@ -107,7 +107,7 @@ final class HeldChanges {
     return waiters.remove(peer.number()) != null;
   }
 
-  /** Drops held changes and waiting clients once their obstacle is gone. True if it did. */
+  /** Drops held changes and waiting clients that need wait no longer. True if any was dropped. */
   boolean releaseIfOver(CibState state) {
     int before = byPeer.size() + waiters.size();
     if (before > 0 && state.synchronised() && awaits(state) != TermObstacle.Awaits.FENCING) {
@@ -129,7 +129,7 @@ final class HeldChanges {
     return waiters.values().stream().distinct().toList();
   }
 
-  /** The event for the controller, if the CIB with the held changes applied has changed. */
+  /** Applies the held changes to {@code cib}. Returns an event if the result is a new one. */
   Optional<Element> news(Cib cib) {
     Cib after = cib;
     for (CibChange change : byPeer.values()) {

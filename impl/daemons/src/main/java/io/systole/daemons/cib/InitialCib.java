@@ -18,7 +18,7 @@ import java.util.Optional;
 final class InitialCib {
   private InitialCib() {}
 
-  /** The copies of the CIB that front ends read; empty if several nodes share this machine. */
+  /** The CIB files, such as cib.xml, for front ends; empty if nodes share this machine. */
   static Optional<Checkpoints> checkpoints(RoleContext context) {
     return context.configuration().isOnlyNode()
         ? Optional.of(new Checkpoints(Checkpoints.FOLDER, folder(context).resolve("copy.digests")))
@@ -45,7 +45,7 @@ final class InitialCib {
     return ofNewCluster(folder(context), checkpoints.get(), store, wanted);
   }
 
-  /** The first CIB of a new cluster, if its setup has asked for one and there is no other CIB. */
+  /** Returns {@code found}, or a template CIB if none was found and the setup asked for one. */
   static StoredCib ofNewCluster(Path folder, Checkpoints copies, CibStore store, StoredCib found)
       throws RoleException {
     if (!CibTemplate.isRequested(folder)) {

@@ -21,9 +21,6 @@ final class RequestUsers {
   private final String own;
   private final GroupMembershipCache memberships = GroupMembershipCache.system();
 
-  /**
-   * @param own the user that this process runs as
-   */
   RequestUsers(String own) {
     this.own = own;
   }
@@ -75,7 +72,7 @@ final class RequestUsers {
   }
 
   private CibUser known(String name, String effective, Cib cib) throws IpcException {
-    // While the access control lists are off, unknown groups are no error.
+    // Only enabled access control lists make it an error that the user's groups are unknown.
     boolean needed = ClusterOptions.withoutRules(cib.root()).flag(ClusterOption.ENABLE_ACL);
     return needed
         ? SystemGroups.user(name, effective, cib, memberships.last(name))

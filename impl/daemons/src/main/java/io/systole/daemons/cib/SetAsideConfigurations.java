@@ -79,7 +79,7 @@ final class SetAsideConfigurations {
     thread.execute(() -> {
       try {
         Element answer = body.is("aside") ? first() : dismiss(body.attribute("name", ""));
-        // An administrator may also have deleted a file.
+        // List the files after every request: an administrator may have deleted one by hand.
         publish(store.names());
         request.reply(answer);
       } catch (IOException e) {

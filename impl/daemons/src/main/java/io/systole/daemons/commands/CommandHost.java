@@ -28,11 +28,11 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 
-/** Runs commands inside a daemon. If it declines, the caller starts its own process. */
+/** Runs commands inside a daemon. The caller of a declined command starts its own process. */
 public final class CommandHost {
   private static final int MAX_RUNNING = 8;
 
-  /** A command with more output is declined. Only queries print more, and can be repeated. */
+  /** A command that prints more is declined. Only queries print so much, and are safe to repeat. */
   private static final int MAX_OUTPUT_BYTES = 4 << 20;
 
   private static final int INTERNAL_ERROR = 70;
@@ -124,8 +124,8 @@ public final class CommandHost {
   }
 
   /**
-   * Runs a command on a copy of the caller's CIB file. If it fails, the call is declined: the
-   * caller then runs the command itself, so that the error names the original file.
+   * Runs a command on a copy of the caller's CIB file. A failed command is declined: the caller
+   * then runs the command itself, so that the error message names the original file.
    */
   private Element answerFrom(Element cib, Element call, ImmutableMap<String, String> environment) {
     try {

@@ -67,7 +67,6 @@ final class AlertRunner implements AutoCloseable {
       ImmutableSortedMap<String, String> environment,
       Consumer<Element> ended) {}
 
-  /** The calls of one alert. */
   private static final class Lane {
 
     private final Deque<Waiting> waiting = new ArrayDeque<>();

@@ -213,7 +213,7 @@ final class ControllerGroups implements AutoCloseable {
         return;
       }
       if (EpochMessage.isRepeated(message)) {
-        // A repetition is for other roles. A late controller learns the epoch by election.
+        // Repeated epochs are for other roles. A controller learns a missed epoch in the election.
         return;
       }
       try {

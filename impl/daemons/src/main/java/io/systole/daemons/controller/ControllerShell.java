@@ -45,7 +45,6 @@ import java.util.Optional;
  */
 final class ControllerShell implements AutoCloseable {
 
-  /** The controller's name in traces. */
   private static final String SPEC = "Controller";
 
   private final RoleContext context;
@@ -126,7 +125,7 @@ final class ControllerShell implements AutoCloseable {
     services.open();
   }
 
-  /** Hashes node and incarnation into the first two groups of a transition key's UUID. */
+  /** The start ("xxxxxxxx-xxxx") of the UUID in transition keys: a hash of node and incarnation. */
   private static String uuid(RoleContext context) {
     String digest =
         Element.of(
@@ -289,7 +288,7 @@ final class ControllerShell implements AutoCloseable {
         () -> handle(new ControllerEvent.TimerFired(timer), new Cause.Fired(timer.toString())));
   }
 
-  /** Notifies the supervisor first, because it stops the node's resources. */
+  /** Notifies the supervisor before anything else, since the supervisor stops the resources. */
   private void stopAtOnce(ControllerEffect.StopAtOnce stop) {
     Element told = ControllerMessages.ownFencing(stop);
     ownFencing = Optional.of(told);

@@ -144,8 +144,8 @@ final class DaemonLink implements AutoCloseable {
   }
 
   /**
-   * Fetches the epoch of a daemon that has refused an order as stale. It may know an epoch that all
-   * controllers have lost, and would refuse all orders until a greater epoch is opened.
+   * Fetches the epoch of a daemon that has refused an order as stale. The daemon may know an epoch
+   * that all controllers have lost, and then refuses all orders until a greater one opens.
    */
   private void learnEpoch(Element refused, Element question) {
     ask(

@@ -65,7 +65,7 @@ final class DurationKeeper implements AutoCloseable {
   private Optional<EventLoop.Timer> write = Optional.empty();
   private Cib cib = Cib.empty();
 
-  /** Whether the last write was refused, as during a join. The next CIB change retries it. */
+  /** Whether the last write of the durations was refused. The next CIB change causes a retry. */
   private boolean refused;
 
   /** The time of the CIB's last change, for evaluating its rules. */
@@ -85,7 +85,7 @@ final class DurationKeeper implements AutoCloseable {
       case ControllerEffect.Execute order ->
           begin(order.key(), CallKind.of(order.operation()), Duration.ZERO);
       case ControllerEffect.Fence fence when !fence.action().equals("on") -> {
-        // If this fencing began before the plan asked for it, keep the earlier start time.
+        // An early fencing of the target may be timed already. Keep its start time.
         if (!open.containsKey(fence.target())) {
           begin(fence.target(), CallKind.FENCING, fence.delay());
         }
@@ -115,7 +115,7 @@ final class DurationKeeper implements AutoCloseable {
           end(ended.target())
               .filter(_ -> ended.succeeded())
               .ifPresent(begun -> fenced = Optional.of(new Fenced(ended.target(), since(begun))));
-      // A manual confirmation is no measurement of a fence device.
+      // An administrator has confirmed the fencing by hand, so there is no device to time.
       case ControllerEvent.ConfirmedOff(NodeName target) -> open.remove(target);
       case ControllerEvent.Disconnected _ -> open.clear();
       default -> {}

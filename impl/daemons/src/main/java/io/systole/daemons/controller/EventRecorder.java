@@ -36,7 +36,10 @@ final class EventRecorder implements AutoCloseable {
   /** The number of nodes that copy all results, so that each result is in two journals. */
   private static final int COPYING_NODES = 2;
 
-  /** Older fencings are not recorded. A returning node receives them, but others have them. */
+  /**
+   * Fencings older than this are not recorded. A returning node receives such fencings from its
+   * peers, which have recorded them already.
+   */
   private static final int MAX_FENCING_AGE_SECONDS = 60;
 
   private final RoleContext context;

@@ -20,7 +20,10 @@ import java.util.Set;
 /** The controller's connection to the executor. */
 final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
 
-  /** The size limit of {@code unconfirmed}. Beyond it, a cleaned-up failure may come back. */
+  /**
+   * The most requests that {@code unconfirmed} keeps. A further request is not sent again after a
+   * reconnection, so its cleaned-up failure may come back.
+   */
   private static final int MAX_UNCONFIRMED = 10_000;
 
   /** {@code <forget-failure>} requests without a reply. They are resent on reconnection. */
@@ -80,7 +83,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
   @Override
   public void event(Element body) {
     if (body.is("hiccup")) {
-      // No machine receives a hiccup, since a hiccup changes no decision.
+      // A hiccup (a tolerated failure or a slow run) changes no decision, so no machine gets it.
       hiccups.reported(body);
       events.hiccup(body);
       alerts.hiccup(body);
@@ -99,7 +102,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
       Element result =
           body.child("lrm_resource").orElseGet(() -> Element.of("lrm_resource", "id", resource));
       events.executed(body);
-      // The result of a new connection carries the claims of its remote node.
+      // If a remote node's connection has started, pass that node's claims on with the result.
       Element whole = body.child("remote-node").map(result::plus).orElse(result);
       link.report(new ControllerEvent.Executed(key.get(), rc, whole));
       alerts.executed(body);
@@ -158,7 +161,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
     link.warn("the executor refused an order: " + reason.error());
     switch (reason.error().code()) {
       case "stale-epoch" -> {
-        // Report nothing: the next DC sees in the history that the operation has not begun.
+        // Report nothing: the next DC sees in the executor's history that the operation never ran.
       }
       case "stale-transition" -> link.report(new ControllerEvent.OrderOutdated(key));
       default -> link.report(new ControllerEvent.ExecuteRefused(key, reason.error().toString()));

@@ -81,7 +81,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
               ? Optional.of(EpochCodec.read(body, "epoch", "coordinator"))
               : Optional.empty();
       NodeName target = EpochCodec.node(body, "target");
-      // Compare the epoch's DC too: a DC that fences itself may send its request via our fencer.
+      // Our fencer also relays the request of a DC that fences itself, so check the epoch's DC.
       boolean own =
           isOfCluster(body)
               && body.attribute("client-node", "").equals(self.value())

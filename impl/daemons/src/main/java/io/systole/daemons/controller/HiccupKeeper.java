@@ -102,8 +102,8 @@ final class HiccupKeeper implements AutoCloseable {
   }
 
   /**
-   * Whether a stored hiccup already includes the new one. A write may have been applied although it
-   * was reported as refused.
+   * Whether {@code stored} already counts the failure in {@code news}. That happens if a CIB write
+   * was applied although it was reported as refused.
    */
   private static boolean has(Hiccup stored, Hiccup news) {
     return news.failures().isPresent() && last(stored).equals(last(news));

@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * On the DC: holds a failed primary on its node by a constraint, once a plan has stored that hold
- * as a duty. Duties are in the status, which is lost when all nodes stop; a constraint survives.
+ * On the DC: writes the constraint that holds a failed primary on its node, once a plan has stored
+ * the hold as a duty. Duties are in the status, which is lost when all nodes stop; a constraint
+ * survives.
  *
  * <p>Spec: Holds!Writes.
  */
@@ -26,7 +27,10 @@ final class HoldKeeper implements AutoCloseable {
   /** The write is repeated if the CIB does not have the constraint after this time. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
-  /** The pause after a refused write. A new CIB ends it early: it may show quorum or a fencing. */
+  /**
+   * The pause after a refused write. A new CIB ends the pause early, since it may show quorum or a
+   * fencing, after which writes work again.
+   */
   private static final Duration AFTER_REFUSAL = Duration.ofSeconds(30);
 
   private final RoleContext context;

@@ -39,7 +39,7 @@ final class Interruptions {
   private final List<String> bundles = new ArrayList<>();
   private Optional<Element> indexed = Optional.empty();
 
-  /** Caches the state per CIB, since the results of one transition often see the same CIB. */
+  /** The state of each recently seen CIB. One transition's results often refer to the same CIB. */
   private final LoadingCache<Cib, ClusterState> states =
       CacheBuilder.newBuilder()
           .weakKeys()
@@ -47,8 +47,8 @@ final class Interruptions {
           .build(CacheLoader.from(cib -> Services.present(cib.root())));
 
   /**
-   * The service that a primitive belongs to. The primitive is {@code plain} if that service always
-   * needs it, and no other service does.
+   * The service that a primitive belongs to. {@code plain} means that this service always needs the
+   * primitive, and that no other service needs it.
    */
   private record Place(String service, boolean plain, boolean fencing) {}
 
@@ -127,7 +127,7 @@ final class Interruptions {
    */
   record OperationOutcome(String resource, String node, String operation, boolean failed) {}
 
-  /** The health of a cluster that has lost some instances, and the guest nodes in them. */
+  /** The cluster's health after the loss of some instances and of the guest nodes they contain. */
   private static final class Effect {
     final ClusterHealth health;
     private final ClusterState cluster;

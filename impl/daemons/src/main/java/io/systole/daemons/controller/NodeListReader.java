@@ -50,7 +50,7 @@ final class NodeListReader implements AutoCloseable {
     return last;
   }
 
-  /** Reports the node list after a new view. An unlisted node has corosync.conf read again. */
+  /** Reports the node list. Rereads corosync.conf first if the view has an unlisted node. */
   void viewChanged(View view) {
     if (reloads) {
       if (!last.nodes().keySet().containsAll(view.nodes())) {

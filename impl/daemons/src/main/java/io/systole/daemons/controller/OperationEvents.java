@@ -25,7 +25,7 @@ import java.util.function.BiConsumer;
 /**
  * Turns the results of operations into journal events. The journal of a node that is off cannot be
  * read, so this node also copies other nodes' results from the CIB: each failure, and each result
- * that ends an interruption which it has recorded. Some nodes copy all results. Only the journal's
+ * that ends an interruption in this node's journal. Some nodes copy all results. Only the journal's
  * thread may use this.
  */
 final class OperationEvents {
@@ -33,7 +33,7 @@ final class OperationEvents {
   /** The size limit of each of {@code failing}, {@code missing} and {@code calls}. */
   private static final int MAX_REMEMBERED = 10_000;
 
-  /** Older results are not copied from the CIB. A returning node receives such results. */
+  /** Older results, such as those in the CIB that a returning node receives, are not copied. */
   private static final int MAX_AGE_SECONDS = 60;
 
   private static final int ID_DIGITS = 12;
@@ -133,7 +133,8 @@ final class OperationEvents {
   }
 
   /**
-   * The events for the new results in {@code after} that this node copies into its journal.
+   * Finds the results that are new in the CIB {@code after}, and returns events for those that this
+   * node's journal needs.
    *
    * @param all whether this node copies every result that is not routine
    */
@@ -155,7 +156,7 @@ final class OperationEvents {
     return copies;
   }
 
-  /** Returns the interruptions, and remembers them so that their end is recorded, too. */
+  /** Remembers the interruptions so that their end is recorded too, and returns them unchanged. */
   ImmutableList<Interruption> follow(ImmutableList<Interruption> all) {
     all.forEach(one -> missing.add(new Missing(one.resource(), one.promoted())));
     return all;
@@ -174,7 +175,7 @@ final class OperationEvents {
     return report.ended.intervalMillis() > 0 && report.code() == report.ended.rc();
   }
 
-  /** Whether to copy a result from the CIB. One that is already recorded is never copied. */
+  /** Whether to copy a result from the CIB into the journal. No result is recorded twice. */
   private boolean isWanted(Report report, boolean all) {
     return !calls.contains(report.call())
         && (report.failed()

@@ -12,11 +12,11 @@ import java.util.function.Consumer;
 
 /**
  * Bundles the orders of one turn of the event loop into few messages. Each message sends Corosync's
- * token around the ring, which costs all nodes more than the order itself.
+ * token around the ring, and that costs the nodes more than handling an order.
  *
  * <p>Earlier releases cannot read bundles. So each controller adds {@code takes-bundles} to its
- * other messages, and orders are bundled only if all members have sent that mark in the present
- * view. Only the event loop may use this.
+ * messages that are not orders. Orders are bundled only if all members have sent that attribute in
+ * the present view. Only the event loop may use this.
  */
 final class OrderBundles {
 
@@ -72,7 +72,7 @@ final class OrderBundles {
     unmarked.addAll(members);
   }
 
-  /** Notes the sender's mark, and returns the orders of a bundle, or else the message itself. */
+  /** Notes whether the sender takes bundles. Returns a bundle's orders, or else the message. */
   List<Element> received(NodeName sender, Element message) {
     if (message.has(MARK)) {
       unmarked.remove(sender);

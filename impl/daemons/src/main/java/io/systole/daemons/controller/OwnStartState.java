@@ -12,10 +12,10 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Writes the {@link StartState} of this node to the CIB, as an administrator would. The change is
- * sent before the node's history, and the join waits for that history. So the DC never plans
- * without the start state, unless the cluster refuses the change. A refused change is sent again
- * before each later proposal.
+ * Writes the {@link StartState} of this node to the CIB, as an administrator would. That change is
+ * sent before the node's history, which the DC awaits in the join. So the DC never plans without
+ * the start state, unless the cluster refuses the change. A refused change is sent again before the
+ * controller's next proposal of edits.
  *
  * <p>The start state is written only if the executor knows no resource, which means that the node
  * has just started. So a daemon's restart or an update in place moves no resource. In maintenance
@@ -52,7 +52,7 @@ final class OwnStartState {
     }
   }
 
-  /** Writes the start state if due. Call it before each proposal: only then is the CIB current. */
+  /** Writes the start state if due. Call it just before edits are proposed, for a current CIB. */
   void beforeProposal(Cib cib) {
     if (wanted.isEmpty() || sent || !historyKnown) {
       return;

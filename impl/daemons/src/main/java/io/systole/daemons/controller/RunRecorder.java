@@ -21,12 +21,12 @@ import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 
 /**
- * Records the start of this node, and whether it had stopped cleanly before. If it was the last
- * node to go down, no other node could record its loss. Only the event loop may use this.
+ * Records the start of this node, and whether the node had stopped cleanly before. No other node
+ * could record the loss of the last node to go down. Only the event loop may use this.
  */
 final class RunRecorder implements AutoCloseable {
 
-  /** How often the {@code RunMark} is renewed. A power loss is dated to this precision. */
+  /** How often the {@code RunMark} is renewed, and so how exactly a power loss can be dated. */
   private static final Duration RENEWAL = Duration.ofSeconds(30);
 
   private final RoleContext context;
@@ -36,12 +36,12 @@ final class RunRecorder implements AutoCloseable {
   private final Optional<EventLoop.Timer> renewal;
   private Cib cib = Cib.empty();
 
-  /** This node's previous run, if it ended uncleanly. Cleared once the CIB has histories. */
+  /** This node's previous run, if it ended uncleanly. Cleared once the CIB's status has results. */
   private Optional<ClusterEvent.LastRun> lost = Optional.empty();
 
   private boolean namedServices;
 
-  /** The term of this node's stored CIB. {@code withTerm} is called once it is known. */
+  /** The term of this node's stored CIB. It is passed to {@code withTerm} when first known. */
   private OptionalLong term = OptionalLong.empty();
 
   private LongConsumer withTerm = _ -> {};
@@ -61,7 +61,7 @@ final class RunRecorder implements AutoCloseable {
     }
   }
 
-  /** After an unclean end, records the start event again as the CIB adds facts (same id). */
+  /** If the last run ended uncleanly, records this start again (same id) with facts of the CIB. */
   void cibChanged(Cib changed) {
     cib = changed;
     if (lost.isEmpty()) {
@@ -85,7 +85,7 @@ final class RunRecorder implements AutoCloseable {
     }
   }
 
-  /** Removes the run mark: the node is leaving, so a power loss now interrupts nothing more. */
+  /** Removes the {@code RunMark}: a power loss of a leaving node interrupts nothing more. */
   void stopping() {
     journal.mark().ifPresent(RunMark::remove);
   }
@@ -100,7 +100,7 @@ final class RunRecorder implements AutoCloseable {
     mark.set(
         boot,
         left -> {
-          // A mark of this boot means that only the controller restarted, and no resource.
+          // If the old mark is from this boot, only the controller has restarted, not the node.
           if (left.filter(one -> one.boot().equals(boot)).isEmpty()) {
             context.loop().post("last run", () -> found(left));
           }
@@ -122,8 +122,8 @@ final class RunRecorder implements AutoCloseable {
   }
 
   /**
-   * The nodes that kept running while this node was down. They have results from before its start,
-   * which proves that, since the status is never stored on disk.
+   * The nodes that kept running while this node was down: those with results from before this
+   * node's start. The status is never stored on disk, so no such result survives a reboot of all.
    */
   private ImmutableList<String> survivors(Cib found) {
     return NodeState.in(found.status()).stream()

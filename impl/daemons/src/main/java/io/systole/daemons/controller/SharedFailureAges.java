@@ -15,15 +15,15 @@ import java.util.function.Supplier;
 
 /**
  * Keeps the ages of failures on all controllers, so that the ages outlast the DC and its scheduler.
- * The DC sends the ages when the set of failures in a plan changes. Each member sends them when a
- * node joins. A controller advances the ages by its own monotonic clock.
+ * The DC sends the ages when the set of failures in a plan changes. Each member sends the ages when
+ * a node joins. Each controller lets them grow by its own monotonic clock.
  */
 final class SharedFailureAges {
 
   /** The id of the DC's message. Its ages replace all ages that a receiver has. */
   private static final String PLANNED = "planned-failures";
 
-  /** The id of the message after a join. A receiver adds only the failures that it lacks. */
+  /** The id of the message sent when a node joins. A receiver adds only failures that it lacks. */
   private static final String KNOWN = "known-failures";
 
   private final NodeName self;

@@ -23,8 +23,8 @@ final class SignsOfLife {
   private Signs.State state = Signs.State.INITIAL;
 
   /**
-   * @param pingTimeout the time after which a supervisor replaces a silent controller. Peers wait
-   *     longer than this before they report that controller as silent
+   * @param pingTimeout the time after which a supervisor replaces a silent controller. A controller
+   *     is reported as silent only after a longer time
    */
   SignsOfLife(
       NodeName self, Duration pingTimeout, Consumer<Element> multicast, Consumer<NodeName> silent) {

@@ -6,8 +6,8 @@ import io.systole.xml.Element;
 import java.time.Duration;
 
 /**
- * Treats a daemon that keeps its connection but answers nothing as lost. The controller then stands
- * aside, which its peers see. A working supervisor replaces the daemon earlier.
+ * Treats a daemon as lost if it keeps its connection but answers nothing. The controller then
+ * leaves its groups, so that its peers notice. Normally the supervisor replaces the daemon first.
  *
  * <p>Time is counted in timer ticks, so that a paused controller does not blame the daemon.
  */

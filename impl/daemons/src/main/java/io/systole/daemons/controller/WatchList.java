@@ -20,7 +20,7 @@ final class WatchList {
   private long readAtSeconds;
   private ImmutableSortedSet<String> wanted = ImmutableSortedSet.of();
 
-  /** The list that the executor has; empty if an earlier controller sent it, so it is unknown. */
+  /** The executor's list of watched resources; empty (unknown) if an earlier controller sent it. */
   private Optional<ImmutableSortedSet<String>> sent = Optional.of(wanted);
 
   WatchList(DaemonLink executor) {
@@ -28,8 +28,8 @@ final class WatchList {
   }
 
   /**
-   * Rules about the time are evaluated again when the status changes, as it does when monitors
-   * resume after a window of maintenance.
+   * Recomputes the watched resources for a new configuration. With date rules, a change of the
+   * status does so too; one comes when monitors resume after a maintenance window.
    */
   void cibChanged(Cib cib, long nowSeconds) {
     boolean other = !readFrom.equals(Optional.of(cib.configurationDigest()));
@@ -57,7 +57,7 @@ final class WatchList {
     }
   }
 
-  /** Sends questions about watches and traces to the executor, and the rest to {@code others}. */
+  /** An answerer that asks the executor about watches and traces, and {@code others} otherwise. */
   Inquiries.Answerer before(Inquiries.Answerer others) {
     return (question, receiver) -> {
       if (!question.is("watches") && !question.is("agent-trace")) {

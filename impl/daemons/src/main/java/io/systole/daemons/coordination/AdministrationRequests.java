@@ -108,7 +108,10 @@ final class AdministrationRequests implements AutoCloseable {
     };
   }
 
-  /** This replica's copy of the store; the committed store if it never was in a store's term. */
+  /**
+   * This replica's own copy of the store. A replica that has never been in a term of the store
+   * returns the committed store instead.
+   */
   private Store ownCopy() {
     CompletableFuture<Applied> own = server.readOwnCopy();
     return own.state() == Future.State.SUCCESS ? own.resultNow().store() : server.committed();

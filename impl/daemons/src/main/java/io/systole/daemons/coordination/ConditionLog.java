@@ -11,7 +11,7 @@ import java.util.logging.Logger;
 
 /** Logs each change in the condition of the store once. */
 final class ConditionLog {
-  /** That the store waits is logged only after this time, since most waits end by themselves. */
+  /** A waiting store is logged only after this time, since most waits end by themselves. */
   private static final Duration QUIET = Duration.ofSeconds(1);
 
   private final Logger log;

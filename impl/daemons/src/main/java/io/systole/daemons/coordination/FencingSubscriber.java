@@ -29,7 +29,7 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
     fencer.request(Element.of("subscribe"), this);
   }
 
-  /** After a fencing, asks the fencer for ages: the event's times come from another clock. */
+  /** After a fencing, asks the fencer how long ago it was: the event's times use another clock. */
   @Override
   public void event(Element fenced) {
     if (fenced.attribute("status", "").equals("ok")) {
@@ -51,7 +51,7 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
 
     @Override
     public void replied(Element answer) {
-      // The reply may be as old as the request, so add the time since the request to each age.
+      // The fencer may have computed the ages right after our request, so add the time since then.
       Duration delay = context.platform().elapsed().minus(asked);
       for (Element age : answer.children("fencing-age")) {
         if (!age.attribute("action", "").equals("on")) {

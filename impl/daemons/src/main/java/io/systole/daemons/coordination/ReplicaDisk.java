@@ -56,9 +56,9 @@ final class ReplicaDisk {
   }
 
   /**
-   * A write that is under way.
+   * A write of the disk's thread that is under way.
    *
-   * @param wholeBytes the size of the stores that it writes as a whole
+   * @param wholeBytes the size of the complete stores in this write; 0 if it only appends
    */
   record Write(long number, long wholeBytes) {}
 
@@ -72,7 +72,7 @@ final class ReplicaDisk {
     return context.configuration().state().resolve(CoordinationRole.NAME);
   }
 
-  /** Lists the snapshots of copies that another replica's copy has replaced. Blocks. */
+  /** Lists the snapshots of this node's stores that another replica's store replaced. Blocks. */
   static ImmutableList<Path> displaced(RoleContext context) throws IOException {
     if (!Files.isDirectory(folder(context))) {
       return ImmutableList.of();
@@ -98,8 +98,8 @@ final class ReplicaDisk {
 
   void close() {
     closed = true;
-    // The interrupt closes the journal's file, which blocks while a write hangs. So another thread
-    // sends it.
+    // Interrupt from another thread: the interrupt closes the journal's file, and that blocks while
+    // a write hangs.
     context.platform().aside("end of the journal", thread::interrupt);
   }
 
@@ -181,7 +181,7 @@ final class ReplicaDisk {
     journal.append(records);
     if (last.isPresent()) {
       StoreEffect.Save save = last.get();
-      // Update the JournalMark first, so that it is never behind an acknowledged write.
+      // Write the JournalMark before reporting, so that it covers every acknowledged write.
       mark.write(save.copy().position());
       report(() -> listener.saved(save));
     }

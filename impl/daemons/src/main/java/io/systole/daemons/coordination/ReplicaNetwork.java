@@ -39,7 +39,7 @@ import java.util.function.BiConsumer;
  * event loop may use this.
  */
 final class ReplicaNetwork {
-  /** Release ca69ddf uses the group "store", so its replicas never join a store's term of ours. */
+  /** Not "store", the group of release ca69ddf, so that its replicas never work with ours. */
   static final String GROUP = "replicas";
 
   /** A warning is shown if a peer has had no direct connection for this long. */
@@ -57,7 +57,7 @@ final class ReplicaNetwork {
   private final BiConsumer<NodeName, ReplicaMessage> receiver;
   private final Map<NodeName, LinkAddress> addresses = new TreeMap<>();
 
-  /** For each peer without a direct connection, since when it has used the engine instead. */
+  /** For each peer without a direct connection, since when its messages come via the engine. */
   private final Map<NodeName, Long> detourSinceNanos = new TreeMap<>();
 
   private final Map<NodeName, String> faults = new TreeMap<>();
@@ -105,8 +105,8 @@ final class ReplicaNetwork {
   }
 
   /**
-   * Sends over the direct connection, or else through the engine. There, several messages share one
-   * multicast, so that they do not flood the engine.
+   * Sends a message over the direct connection, or else through the engine. Messages through the
+   * engine are bundled into few multicasts, so that they do not flood it.
    */
   void send(NodeName to, ReplicaMessage message) {
     if (open.isPresent() && open.get().links().send(to, message)) {

@@ -24,16 +24,16 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Connects a replica to its network and its disk. A replica whose disk fails or hangs leaves the
- * group until the disk works again. The others then know that the replica has given up, so even one
- * of two may go on. Only the event loop may use this.
+ * Connects a replica of the store to its network and its disk. A replica whose disk fails or hangs
+ * leaves the group until the disk works again. The other replicas then know that it has given up,
+ * so even the last of two replicas may go on. Only the event loop may use this.
  */
 final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk.Listener {
   static final Duration RETRY = Duration.ofSeconds(10);
 
   /**
-   * The time limit of a journal write. A hanging disk would block each new term of the store, and
-   * each commit of two nodes.
+   * The time limit of a journal write. Without a limit, a hanging disk would block each new term of
+   * the store and, with two nodes, each commit.
    */
   private static final Duration WRITE_LIMIT = Duration.ofSeconds(2);
 
@@ -53,7 +53,7 @@ final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk
   /** How long the present write has run. It is summed from ticks, to omit process pauses. */
   private Duration writingFor = Duration.ZERO;
 
-  /** After a hanging write: the trial write that shows whether the disk is fast again. */
+  /** A write made after the replica has left its group, to test whether the disk is fast again. */
   private Optional<StoreEffect.Save> trial = Optional.empty();
 
   private ImmutableList<Path> displaced = ImmutableList.of();
@@ -246,7 +246,7 @@ final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk
     tryLater(pause);
   }
 
-  /** Schedules a trial write. Writes are ordered, so its end shows that all earlier ones ended. */
+  /** Schedules a test write. Writes run in order, so it ends only after any hanging write. */
   private void tryLater(Duration pause) {
     Optional<ReplicaDisk> present = disk;
     var _ =

@@ -25,7 +25,7 @@ final class AgentDescriptions {
   /** How long meta-data are cached. An agent may be replaced at any time. */
   private static final Duration FRESH = Duration.ofMinutes(10);
 
-  /** As in Pacemaker, a resource's start rereads the meta-data, if they are older than this. */
+  /** As in Pacemaker, a resource's start rereads cached meta-data that are older than this. */
   private static final Duration FRESH_FOR_A_START = Duration.ofSeconds(2);
 
   private final Agents agents;
@@ -45,7 +45,7 @@ final class AgentDescriptions {
   CompletableFuture<Optional<AgentMetadata>> of(OperationOrder order) {
     OperationKey operation = order.operation();
     if (operation.task() == Task.STOP) {
-      // Drop the cached meta-data: a resource is restarted after an update of its agent.
+      // Drop the cached meta-data, since the stop may be part of a restart for an updated agent.
       known.remove(order.agent());
     }
     boolean matters =

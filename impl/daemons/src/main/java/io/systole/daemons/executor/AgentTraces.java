@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Answers {@code <agent-trace>} for one node: the calls of some primitives are traced while a
- * command keeps polling. Only the event loop may use this, except {@link #taken}.
+ * Answers {@code <agent-trace>} for one node. Agent calls of the requested primitives are traced as
+ * long as a command repeats the request. Only the event loop may use this, except {@link #taken}.
  */
 final class AgentTraces {
 

@@ -113,10 +113,8 @@ final class ExecutorMessages {
             : executed.withChildren(Lists.transform(executed.children(), part -> on(node, part)));
   }
 
-  /** A call whose agent has ended. */
   record Ran(Call call, AgentResult result) {}
 
-  /** Builds the event with the result of an operation. */
   static Element executed(RecordedResult entry, Optional<Ran> ran, NodeName node) {
     OperationOrder order = entry.order();
     Element.Builder executed =

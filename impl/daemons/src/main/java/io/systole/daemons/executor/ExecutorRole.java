@@ -65,7 +65,7 @@ public final class ExecutorRole implements Role {
    */
   private final List<IpcRequest> awaitingHistory = new ArrayList<>();
 
-  /** Whether orders are refused, so that no resource starts after the supervisor's last query. */
+  /** Whether the supervisor has had orders refused, so that no resource starts while it stops. */
   private boolean closed;
 
   private boolean controllerSeen;
@@ -272,8 +272,8 @@ public final class ExecutorRole implements Role {
   }
 
   /**
-   * Passes a request to the executor of the node that it names. If that is a remote node that this
-   * node does not host, it replies {@code done}.
+   * Passes a request to the executor of the node that the request names. If that is a remote node
+   * that is not hosted here, the reply is {@code done}.
    */
   private void pass(IpcRequest request, Element done) {
     request
@@ -285,7 +285,7 @@ public final class ExecutorRole implements Role {
             executor -> executor.requested(ExecutorRequest.of(request)), () -> request.reply(done));
   }
 
-  /** Collects the traces of each named node whose executor this process has. */
+  /** Collects the agent traces of the named nodes: this node, and remote nodes hosted here. */
   private void trace(IpcRequest request) {
     Map<String, NodeExecutor> named = new TreeMap<>();
     for (Element node : request.body().children("node")) {

@@ -62,12 +62,12 @@ final class ExecutorShell implements NodeExecutor {
   private final ResultLog results;
   private final KeyedTimers<Long> timers;
 
-  /** The ids of probes that only wait for a call that an earlier executor process has begun. */
+  /** The call ids of probes that run only to wait for an agent call of an earlier executor. */
   private final Set<Long> awaited = new HashSet<>();
 
   /**
    * Probes that wait until the controller has connected. Agents call commands that need the node's
-   * other daemons, and the controller shows that those run.
+   * other daemons, and a connected controller means that those daemons run.
    */
   private final List<Runnable> heldReprobes = new ArrayList<>();
 
@@ -302,7 +302,7 @@ final class ExecutorShell implements NodeExecutor {
     listener.callEnded();
   }
 
-  /** Whether a call came near its timeout. One that exceeded it had its timeout paused. */
+  /** Whether a call came near its timeout. A call that took longer was paused, and is not slow. */
   private static boolean wasSlow(Call call, AgentResult result) {
     long tookMillis = result.took().toMillis();
     return result.status() == OperationStatus.DONE
@@ -393,7 +393,7 @@ final class ExecutorShell implements NodeExecutor {
             ExecutorEffect.RememberOrder _,
             ExecutorEffect.RememberReceived _,
             ExecutorEffect.RememberResource _ -> {
-          // remember() has already written these effects to the journal.
+          // These effects are journal entries, which remember() has already written.
         }
       }
     }
@@ -436,8 +436,8 @@ final class ExecutorShell implements NodeExecutor {
   }
 
   /**
-   * Rounds a delay up, so that a remote node's monitors fall due together. A monitor that runs
-   * alone wakes five threads.
+   * Rounds a monitor's delay up, so that the monitors of a remote node fall due together. That
+   * saves work, since a monitor that runs alone wakes five threads.
    */
   private long onGrid(long delayMillis) {
     long grid = Math.clamp(delayMillis / GRID_POINTS_PER_INTERVAL, 1, MAX_GRID_MILLIS);

@@ -31,10 +31,10 @@ import java.util.logging.Logger;
  * the journal is in the run folder, which is in memory, and a disk that fails or hangs does not
  * stop the executor (ADR 44).
  *
- * <p>If the folder is full, the journal is emptied rather than left outdated. That needs no space,
- * and the journal is rewritten when there is space again. If the executor restarts before that, the
- * cluster probes the resources. A resource unknown to the executor may then be active, so an empty
- * marker file records for the rest of the boot that the journal was lost.
+ * <p>If the folder is full, the journal is emptied, which needs no space, rather than left
+ * outdated. It is rewritten when there is space again. If the executor restarts with the journal
+ * still empty, the cluster probes the resources. Resources unknown to the executor may then be
+ * active, so an empty marker file records the journal's loss for the rest of the boot.
  */
 final class ExecutorStore implements AutoCloseable {
 
@@ -42,8 +42,8 @@ final class ExecutorStore implements AutoCloseable {
   private static final String NEW = "journal.new";
 
   /**
-   * The lock file. The former name {@code lock} is not used, because other users could read that
-   * file and so may hold its lock.
+   * The name of the lock file. The former file {@code lock} is not used: other users could read it,
+   * and so may hold a lock on it.
    */
   static final String LOCK = "in-use";
 
@@ -119,12 +119,12 @@ final class ExecutorStore implements AutoCloseable {
   }
 
   /**
-   * Adopts the journals of an earlier version. If this version has a journal, too, both are
-   * dropped.
+   * Copies in the journals of an earlier version. If this version has written a journal too ({@code
+   * first} is false), the journals of both versions are dropped.
    */
   private void takeOver(ImmutableSortedMap<String, byte[]> journals, boolean first) {
     try {
-      // The node's own journal is last: it refers to those of its remote nodes.
+      // Write the node's own journal last, since it refers to the journals of remote nodes.
       for (Map.Entry<String, byte[]> former : journals.descendingMap().entrySet()) {
         disk.folder(folder.resolve(former.getKey()))
             .write(JOURNAL, first ? former.getValue() : new byte[0]);
@@ -201,7 +201,7 @@ final class ExecutorStore implements AutoCloseable {
   }
 
   /**
-   * Appends to the journal, or rewrites it.
+   * Appends entries to the journal, or rewrites the journal if it is too large or has gaps.
    *
    * @param news the new entries, as elements of {@link ExecutorJournalCodec}
    * @param state the whole state, including the new entries
@@ -324,7 +324,7 @@ final class ExecutorStore implements AutoCloseable {
           new Object[] {folder, cause});
     }
     try {
-      // Renaming and emptying need no free space. The next rewrite makes a new journal.
+      // Turn the journal into the empty marker file, which needs no free space.
       if (disk.exists(folder.resolve(JOURNAL))) {
         disk.folder(folder).rename(JOURNAL, incomplete());
       }

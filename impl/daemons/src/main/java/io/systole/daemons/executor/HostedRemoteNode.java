@@ -20,10 +20,9 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * One connection to a remote node, and the executor that takes the node's orders. If the remote
- * daemon has accepted this host's {@code <join>}, its own executor takes them. Otherwise the
- * executor machine runs on this host. It then sends agent calls one by one to a remote daemon that
- * has no executor, or records orders as failed if there is no connection. Only the event loop may
- * use this.
+ * daemon has accepted this host's {@code <join>}, that executor runs on the remote node. Otherwise
+ * it runs on this host, and sends each agent call to the remote daemon; without a connection, it
+ * records the orders as failed. Only the event loop may use this.
  */
 final class HostedRemoteNode {
   private final RoleContext context;
@@ -56,7 +55,7 @@ final class HostedRemoteNode {
     return parts.connection();
   }
 
-  /** Makes a new connection, which joins the node if its daemon has an executor. */
+  /** Connects and offers a {@code <join>}, which a remote daemon with an executor accepts. */
   void connect(OperationOrder order, Runnable lost) {
     boolean starts = order.operation().task() == Task.START;
     dial(new RemoteDialer(context, order, starts, Optional.of(join())), lost);
@@ -100,7 +99,7 @@ final class HostedRemoteNode {
     return idle;
   }
 
-  /** Nothing is reported from now on. The connection stays. */
+  /** Closes the executor and its journal, so that nothing more is reported. Stays connected. */
   void close() {
     closed = true;
     executor.close();
@@ -127,7 +126,7 @@ final class HostedRemoteNode {
       return;
     }
     if (executor instanceof ExecutorShell shell) {
-      // Fail earlier orders. Only a wrong plan sends one before the connection has started.
+      // Fail the orders that came before this connection started. Only a wrong plan sends any.
       var _ = shell.take(new ExecutorEvent.ConnectionLost(own().nowMillis()));
       shell.close();
       executor = new RemoteRelay(context, parts, initial(shell.state().lastCallId()), reports);
@@ -141,7 +140,7 @@ final class HostedRemoteNode {
     }
   }
 
-  /** The remote node's state, or an empty state if it breaks an invariant: it is not trusted. */
+  /** Returns the state that the remote node reported, or an empty one if an invariant breaks. */
   private ExecutorState checked(ExecutorState copy, ExecutorEvent lost) {
     if (ExecutorInvariants.ALL.broken(new ExecutorMachine().step(copy, lost).state()).isEmpty()) {
       return copy;

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.logging.Logger;
 
 /**
- * The executor's subfolder of the state folder. Earlier versions kept their journals there. A lock
- * in it keeps two nodes from sharing a state folder. The executor starts even if this disk is
- * read-only, full or hanging (ADR 44).
+ * The executor's subfolder of the state folder, where earlier versions kept their journals. A lock
+ * file in the subfolder keeps two nodes from sharing a state folder. The executor starts even if
+ * the state folder's disk is read-only, full or hanging (ADR 44).
  */
 final class LegacyJournals {
 

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
  * The calls whose agents may be running, as one empty file each in the run folder. An empty file
  * needs no space, so the next executor finds these agents even without a journal.
  *
- * <p>Each agent has its call's mark in its environment, and a service that it starts inherits that
- * mark. So that no service is killed by mistake, no executor of the node reuses a mark, and only
- * the processes of open calls are killed.
+ * <p>Each call has a mark: a unique text in the environment of its agent. A service that the agent
+ * starts inherits the mark. So that no service is killed by mistake, no executor of the node reuses
+ * a mark, and only the processes of open calls are killed.
  */
 final class OpenCalls {
 
@@ -26,9 +26,7 @@ final class OpenCalls {
   private final String prefix;
   private final long incarnation;
 
-  /**
-   * @param prefix the start of each mark; see {@link RunningAgents#markPrefix}
-   */
+  /** @param prefix begins the mark of each call; see {@link RunningAgents#markPrefix} */
   OpenCalls(Disk disk, Path folder, String prefix, long incarnation) {
     this.disk = disk;
     this.folder = folder;
@@ -65,7 +63,7 @@ final class OpenCalls {
     disk.folder(folder).write(name(callId), new byte[0]);
   }
 
-  /** Marks a call as ended. Processes that its agent has left are meant to keep running. */
+  /** Forgets an ended call, so that the services that its agent has started are never killed. */
   void close(long callId) throws IOException {
     delete(name(callId));
   }
@@ -73,8 +71,8 @@ final class OpenCalls {
   /**
    * Kills the agents that earlier executors have left, with all processes that they started.
    *
-   * @param recalled the journal's state. It names the calls of an older version, which keeps no
-   *     folder of calls and marks a call by its id alone
+   * @param recalled the state from the journal. Its calls are killed if there is no folder of
+   *     calls, as after an older version, which marks a call by its id alone
    */
   void killLeftovers(Agents agents, ExecutorState recalled) throws IOException {
     ImmutableList<String> names =

@@ -11,9 +11,9 @@ import io.systole.xml.XmlException;
 import java.util.function.Consumer;
 
 /**
- * The messages between a host and a remote node that it has joined. A {@code <request>} wraps a
- * request of the executor's socket. {@code <joined>} has the node's whole journal, and {@code
- * <journal>} its new entries.
+ * The messages between a remote node and its host, after the host's {@code <join>}. A {@code
+ * <request>} wraps a request of the executor's socket. {@code <joined>} has the remote node's whole
+ * journal, and {@code <journal>} has new entries of that journal.
  */
 final class RelayMessages {
 
@@ -28,7 +28,7 @@ final class RelayMessages {
   static final String SECRET = "secret";
   static final String SET_WATCHES = "set-watches";
 
-  // From the remote node: NEWS is the message, and the other names are its children.
+  // From the remote node, which sends only NEWS elements. The other names are their children.
   static final String NEWS = Lrmd.NEWS;
   static final String JOINED = "joined";
   static final String JOURNAL = "journal";

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * On the host of a remote node: sends that node the secrets that its orders need. A monitor recurs
- * there without a further order, so a secret is sent again when it changes. Only the event loop may
- * use this.
+ * On the host of a remote node: sends the remote node the secrets that its orders need. A changed
+ * secret is sent again, since monitors recur on the remote node without a new order. Only the event
+ * loop may use this.
  */
 final class RelayedSecrets {
   private static final Duration REREAD = Duration.ofSeconds(1);

@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Runs agents on a remote node whose daemon has no executor. That daemon has a queue per resource,
- * which cannot be listed and from which no call can be withdrawn. So if a queue may still hold
- * calls, only a monitor is sent. Other calls wait for a monitor's result, which shows that the
- * queue is empty. Any thread may use this.
+ * Runs agents on a remote node whose daemon has no executor. That daemon has a queue of calls per
+ * resource, which the host can neither list nor clear. While a queue may still hold old calls, only
+ * monitors are sent. Any other call waits for a monitor's result, because that result shows that
+ * the queue is empty. Any thread may use this.
  */
 final class RemoteCallGate {
 
@@ -25,8 +25,8 @@ final class RemoteCallGate {
   private static final Duration LONGEST_QUEUE = Duration.ofHours(1);
 
   /**
-   * If the probe before a call was queued for longer, the call is cancelled as outdated. The DC
-   * then decides again whether it wants the call.
+   * A call is cancelled as outdated if the monitor sent ahead of it was queued longer than this.
+   * The DC then decides again whether it wants the call.
    */
   private static final Duration NO_QUEUE = Duration.ofSeconds(1);
 

@@ -31,17 +31,17 @@ public interface RemoteConnection {
 
   CompletableFuture<AgentResult> connected();
 
-  /** Succeeds if the remote node answers in time. Otherwise the connection ends. */
+  /** Pings the remote node. If no answer comes in time, the ping fails and the connection ends. */
   CompletableFuture<AgentResult> poke(Duration timeout);
 
   /** Sends a message to a node that has accepted the join. Messages keep their order. */
   void send(Element message);
 
   /**
-   * Runs an agent on a node that has not joined.
+   * Runs an agent on a remote node that has accepted no {@code <join>}.
    *
    * @param queued how long the call may wait on the node behind other calls
-   * @return empty if the node answers, but has no result in time
+   * @return empty if the node is reachable, but reports no result in time
    */
   CompletableFuture<Optional<AgentResult>> run(AgentCall call, Duration queued);
 

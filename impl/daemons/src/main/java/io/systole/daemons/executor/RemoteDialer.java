@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tries to reach a remote node, with growing pauses, until the timeout of the order is over.
  *
- * @param starts whether this connection brings the node online; false after a hand-over or a
- *     restart of this executor
+ * @param starts whether this connection brings the node online; false if the connection migrates
+ *     from another host, or if this executor has restarted
  * @param join the join message to offer, which a daemon without an executor ignores
  */
 public record RemoteDialer(

@@ -53,7 +53,7 @@ public final class RemoteExecutor {
   private Optional<Consumer<Element>> connection = Optional.empty();
   private Optional<EventLoop.Timer> resumable = Optional.empty();
 
-  /** Kills the agents that an earlier process has left. Of its journal, only claims are kept. */
+  /** Kills the agents of an earlier executor process, and keeps only its journal's claims. */
   public RemoteExecutor(RoleContext context) throws RoleException {
     Platform platform = context.platform();
     this.context = context;
@@ -83,7 +83,7 @@ public final class RemoteExecutor {
             new Reports());
   }
 
-  /** Whether to accept a {@code <join>}. Only the last host of this process may resume. */
+  /** Whether to accept a {@code <join>}. Only the host that joined last may resume its session. */
   public boolean accepts(Element join) {
     return !join.has(RelayMessages.RESUME) || host.equals(join.attribute(RelayMessages.HOST));
   }
@@ -135,8 +135,8 @@ public final class RemoteExecutor {
 
   /**
    * Runs an agent once, after the other calls of its resource. The call fails if the host has
-   * joined meanwhile: the host sent it before the join was confirmed, and has already reported it
-   * as lost.
+   * joined meanwhile. In that case the host sent the call before its join was confirmed, and has
+   * already reported the call as lost.
    *
    * @param pausing runs on any thread when the agent begins to wait for the cluster
    */
@@ -191,7 +191,7 @@ public final class RemoteExecutor {
         order, call, (given, pausing) -> pauses.watch(given, agents.start(given), pausing));
   }
 
-  /** Queues an element for the host. One step's elements share a message, so none arrives alone. */
+  /** Queues an element for the host. All elements of one step are then sent in one message. */
   private void send(Element news) {
     if (connection.isPresent()) {
       if (unsent.isEmpty()) {

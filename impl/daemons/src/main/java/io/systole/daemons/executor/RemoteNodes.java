@@ -54,7 +54,7 @@ final class RemoteNodes {
     this.connections = connections;
   }
 
-  /** Restores the connections of the previous executor process, unnoticed by the cluster. */
+  /** Reconnects to the remote nodes of the previous executor process, reporting no failure. */
   void resume() throws RoleException {
     for (ManagedResource resource : own().state().resources().values()) {
       Optional<OperationOrder> order = resource.connection();
@@ -78,7 +78,7 @@ final class RemoteNodes {
     return Optional.ofNullable(held.get(node)).map(HostedRemoteNode::executor);
   }
 
-  /** The executor that takes an order. Without a connection it records the order as failed. */
+  /** The executor for a remote node's order. If the node is not connected, the order will fail. */
   NodeExecutor executorFor(NodeName node, OperationOrder order) throws RoleException {
     HostedRemoteNode known = held.get(node.value());
     if (known == null) {
@@ -88,7 +88,7 @@ final class RemoteNodes {
     return known.executor();
   }
 
-  /** A {@code <remote-node>} with the history of each hosted node. */
+  /** One {@code <remote-node>} element per remote node hosted here, with that node's history. */
   ImmutableList<Element> histories() {
     ImmutableList.Builder<Element> all = ImmutableList.builder();
     held.forEach((name, node) ->
@@ -166,8 +166,8 @@ final class RemoteNodes {
       return done(probe ? OcfExitCode.NOT_RUNNING : OcfExitCode.OK, "");
     }
     if (node != null && probe && node.connection().isLost()) {
-      // Disconnect now, since no stop follows this probe. Otherwise this host would report failed
-      // monitors while a new host serves the remote node.
+      // Drop the lost connection now, since the DC orders no stop after "not running". Otherwise
+      // this host would report failed monitors while a new host serves the remote node.
       return disconnect(order.resource()).thenCompose(_ -> done(OcfExitCode.NOT_RUNNING, ""));
     }
     return node == null
@@ -175,7 +175,7 @@ final class RemoteNodes {
         : timed(node.connection().poke(Duration.ofMillis(order.timeoutMillis())));
   }
 
-  /** Sets the result's duration to the time waited: waiting for a silent node adds to an outage. */
+  /** Sets the result's duration to the wait for the remote node, which counts in an outage. */
   private CompletableFuture<AgentResult> timed(CompletableFuture<AgentResult> answer) {
     Duration before = context.platform().elapsed();
     return answer.thenApply(one ->

@@ -32,9 +32,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * On the host of a remote node: passes requests to that node's executor, and passes its answers and
- * results back. It keeps a copy of that executor's journal, so that a request for the history never
- * waits for the network. Only the event loop may use this.
+ * On the host of a remote node: passes requests to the remote executor, and passes answers and
+ * results back. The host keeps a copy of the remote executor's journal, so that a request for the
+ * history never waits for the network. Only the event loop may use this.
  */
 final class RemoteRelay implements NodeExecutor {
 
@@ -56,7 +56,7 @@ final class RemoteRelay implements NodeExecutor {
   /** The pending requests, by id. They are sent once the remote node has answered the join. */
   private final Map<Long, Passed> unanswered = new TreeMap<>();
 
-  /** By transition key, the orders that were reported as cancelled when the host resumed. */
+  /** The results "cancelled" that the host found when it rejoined, by transition key. */
   private final Map<String, RecordedResult> cancelled = new HashMap<>();
 
   private final Map<String, String> watched = new TreeMap<>();
@@ -65,8 +65,8 @@ final class RemoteRelay implements NodeExecutor {
   private ExecutorState reported;
 
   /**
-   * The state that the remote node has reported, as if it had also begun the unanswered orders. The
-   * host's journal stores this state.
+   * The remote node's reported state, plus the unanswered orders as if they had begun. The host's
+   * journal stores this state.
    */
   private ExecutorState presumed;
 
@@ -90,7 +90,10 @@ final class RemoteRelay implements NodeExecutor {
           .map(ValidationCall::read);
     }
 
-    /** The order, if it changes a resource. Monitors are harmless, and may be thousands. */
+    /**
+     * The order, unless it is a monitor, cancel or delete, which change no resource. Monitors are
+     * harmless, and there may be thousands of them.
+     */
     Optional<OperationOrder> change() {
       return order.filter(one -> !one.operation().name().matches("monitor|cancel|(lrm_)?delete"));
     }
@@ -251,7 +254,7 @@ final class RemoteRelay implements NodeExecutor {
     new TreeMap<>(unanswered).forEach(this::send);
   }
 
-  /** Sends a request, unless it repeats a cancelled order: that gets the same result again. */
+  /** Sends a request. A repetition of a cancelled order gets the earlier result instead. */
   private void send(long id, Passed passed) {
     Optional<RecordedResult> end =
         passed.order().map(order -> cancelled.get(order.key().toString()));
@@ -281,8 +284,8 @@ final class RemoteRelay implements NodeExecutor {
   }
 
   /**
-   * Appends the remote node's entries to the host's journal. Then it appends the presumed state of
-   * the {@code touched} resources and of those with an unanswered order.
+   * Appends the remote node's entries to the host's journal. Then appends the {@code presumed}
+   * state of each resource that is in {@code touched} or has an unanswered order.
    */
   private void remember(List<Element> entries, Set<String> touched) {
     Set<String> differing = new TreeSet<>(touched);
@@ -324,7 +327,7 @@ final class RemoteRelay implements NodeExecutor {
     listener.publish(executed);
   }
 
-  /** Pings the remote node, and disconnects if it is silent past its shortest operation timeout. */
+  /** Pings the remote node. The time limit for its answer follows its shortest order timeout. */
   private void poke() {
     Stream.concat(
             ExecutorCopy.orders(presumed).map(OperationOrder::timeoutMillis),

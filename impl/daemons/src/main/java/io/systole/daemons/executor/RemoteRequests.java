@@ -23,7 +23,7 @@ import java.util.Set;
 
 /** On a remote node: handles the requests of its host. Only the event loop may use this. */
 final class RemoteRequests {
-  // Negative error numbers of the system, as the protocol has them.
+  // The protocol reports errors as negated errno values.
   private static final int NO_SUCH_RESOURCE = -19;
   private static final int INVALID = -22;
   private static final int NOT_SUPPORTED = -95;

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Watches resources on a remote node whose daemon has not accepted a {@code <join>}. This class has
- * the code of both the host and the remote node.
+ * Watches resources on a remote node whose daemon has not accepted a {@code <join>}. An instance
+ * runs on the host; {@code sendingTo} is the part that runs on the remote node.
  */
 final class RemoteWatcher implements Watcher {
   private static final int MAX_CHARACTERS = 400;
@@ -25,7 +25,7 @@ final class RemoteWatcher implements Watcher {
     this.link = link;
   }
 
-  /** On the remote node: sends the news of a watch to the cluster. */
+  /** On the remote node: a listener that sends the events of a resource's watch to the host. */
   static Listener sendingTo(MessageChannel channel, String resource) {
     Element news = Element.of("lrmd_notify", Lrmd.WATCH, resource);
     return new Listener() {

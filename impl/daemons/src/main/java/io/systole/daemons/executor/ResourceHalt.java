@@ -89,7 +89,7 @@ public final class ResourceHalt {
             .ifPresent(order -> stops.put(resource.id(), stop(agents, order)));
       }
       stops.forEach((resource, stop) -> report(resource, stop.join()));
-      // As after a reboot, the next executor probes all. Keep claims that no stop has ended.
+      // Make the next executor probe all resources. Keep the claims of those that did not stop.
       store.forgetAllButClaims(
           known, id -> Optional.ofNullable(stops.get(id)).filter(s -> s.join().isOk()).isEmpty());
     } catch (RoleException e) {

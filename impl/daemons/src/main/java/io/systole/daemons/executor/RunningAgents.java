@@ -78,7 +78,6 @@ final class RunningAgents {
     }
   }
 
-  /** The agents of this machine, and the list of their calls. */
   record Machine(Agents agents, OpenCalls calls) {}
 
   RunningAgents(Site site, RoleContext context, AgentTraces traces, Listener listener) {
@@ -126,8 +125,8 @@ final class RunningAgents {
         site.open().get().open(call.id());
       }
     } catch (IOException e) {
-      // A monitor or stop is harmless if it outlives this process, and a refused stop gets the node
-      // fenced.
+      // Refuse only a start or promote. An untracked monitor or stop is harmless, and a refused
+      // stop gets the node fenced.
       if (call.order().activates()) {
         listener.ended(call.id(), untracked(e.toString()), started);
         return;
@@ -167,7 +166,10 @@ final class RunningAgents {
         platform.nowMillis());
   }
 
-  /** Uses the name of the reload action from the meta-data. Older agents have another name. */
+  /**
+   * Replaces the call's action by the reload action that the agent's meta-data name. Older agents
+   * have another name for that action.
+   */
   private static AgentCall reload(AgentCall call, Optional<AgentMetadata> known) {
     String action = known.flatMap(AgentMetadata::reloadAction).orElse(call.action());
     return new AgentCall(
@@ -182,8 +184,8 @@ final class RunningAgents {
   }
 
   /**
-   * Turns a timeout that would be retried into a hard error if the remote daemon has no executor,
-   * since the agent may still run there.
+   * Turns the timeout of a stop that would be retried into a hard error, if the stop ran on a
+   * remote daemon without an executor. The stop's agent may still be running there.
    */
   private AgentResult unswept(AgentResult result, AgentCall call) {
     return site.machine().isEmpty()

@@ -12,7 +12,7 @@ import io.systole.xml.XmlException;
 final class SentSecrets implements SecretSource {
   private final Table<String, String, Element> secrets = HashBasedTable.create();
 
-  /** The message with a secret, or with the reason why the host does not have it. */
+  /** Builds a {@code <secret>} with the secret's value, or with why the host can't read it. */
   static Element message(SecretSource source, String resource, String parameter) {
     Element secret = Element.of(RelayMessages.SECRET, "rsc", resource, "name", parameter);
     try {

@@ -18,8 +18,8 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * On a remote node: turns the calls of a host that does not join into orders. The parameters may
- * have secrets, so they stay in this class and out of the journal.
+ * On a remote node: turns agent calls into orders, for a host that sends no {@code <join>}. A
+ * call's parameters may have secrets, so they stay in this class and out of the journal.
  */
 final class SingleCalls {
   private static final String COORDINATOR = "single-calls";

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Answers {@code <pause-timeout>}: pauses an operation's timeout while a command of its agent waits
- * for the cluster. The pause lasts until the command's connection ends. The connection is cut when
- * the operation ends, so that the command does not write later.
+ * Answers {@code <pause-timeout>}: pauses an operation's timeout while a command that the agent has
+ * called waits for the cluster. The pause lasts until the command's connection ends. When the
+ * operation ends, that connection is cut, so that the command writes nothing later.
  *
  * <p>Safe to use from any thread.
  */

@@ -28,12 +28,13 @@ import java.util.logging.Level;
 
 /**
  * Runs {@code validate-all} for previews. The executor's machine sees none of these calls, so they
- * do not count against its limit and leave no history. A call is killed when its resource has an
- * operation other than a monitor, and begins again afterwards. Only the event loop may use this.
+ * leave no history and do not count against the limit of parallel operations. A call is killed when
+ * an operation other than a monitor arrives for its resource, and is repeated after that operation.
+ * Only the event loop may use this.
  */
 final class Validations {
 
-  /** The time limit of a request. A client may ask twice, so it is under half its timeout. */
+  /** The time limit of a request: under half the client's timeout, as a client may ask twice. */
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private static final int MAX_RUNNING = 4;

@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Raises the consensus time of this node's engine for one attempt to expel a node. Corosync reads
- * that time only when it begins to form a new ring, so the raise may end before the ring is formed.
- * Only the fencer's event loop may use this.
+ * Raises the consensus time (Corosync's wait for agreement on a new ring) of this node's engine for
+ * one attempt to expel a node. Corosync reads that time only when it begins to form a ring, so the
+ * old value may be restored before the ring is formed. Only the fencer's event loop may use this.
  */
 final class ConsensusTimeRaise {
-  /** How long the raise lasts: longer than the wait for the peers plus the engine's attempt. */
+  /** How long the time stays raised: longer than the wait for the peers plus the expulsion. */
   private static final Duration LENGTH = Duration.ofSeconds(3);
 
   private final EventLoop loop;

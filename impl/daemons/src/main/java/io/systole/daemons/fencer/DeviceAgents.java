@@ -63,7 +63,6 @@ final class DeviceAgents implements AutoCloseable {
 
   private int learning;
 
-  /** Receives the results of agents, on the loop. */
   @FunctionalInterface
   interface Told {
     Object event(FencingEvent event, String what);
@@ -179,7 +178,7 @@ final class DeviceAgents implements AutoCloseable {
    */
   record Test(FenceAction action, Optional<NodeName> target, Duration timeout) {}
 
-  /** Runs an agent for its answer alone. */
+  /** Runs an agent action that switches no node, such as status, and passes on its result. */
   void test(
       io.systole.protocol.fencing.FenceDevice device, Test test, Consumer<AgentResult> ended) {
     start(

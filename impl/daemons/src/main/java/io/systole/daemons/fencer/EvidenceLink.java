@@ -19,9 +19,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * The sockets and the group of recovery on evidence. Unlike the fencer's other groups, this group
- * exists only while the option is on, and its failure ends no process. The calls run in order on a
- * worker.
+ * The UDP sockets and the engine's group for the option {@code recovery-on-evidence}. Unlike the
+ * fencer's other groups, this group exists only while the option is on, and its failure ends no
+ * process. Calls to the engine run in order on a worker.
  */
 final class EvidenceLink {
   private static final String GROUP = "evidence";

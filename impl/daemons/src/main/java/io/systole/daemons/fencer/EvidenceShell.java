@@ -35,8 +35,8 @@ final class EvidenceShell implements EvidenceLink.Listener {
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(32);
 
   /**
-   * How long to wait until all peers have raised their consensus time. It is shorter than {@link
-   * #FIRST_PAUSE}, so that an old timer cannot end the next attempt.
+   * How long to wait until all peers have raised their consensus time. This is shorter than {@link
+   * #FIRST_PAUSE}, so that the timer of one attempt to expel cannot end the next attempt.
    */
   private static final Duration PATIENCE_LIMIT = Duration.ofMillis(900);
 
@@ -66,8 +66,8 @@ final class EvidenceShell implements EvidenceLink.Listener {
   }
 
   /**
-   * Call it when a fencing begins, and run the result when the fencing has succeeded. The success
-   * is evidence only in the view in which the fencing began.
+   * Call this when a fencing begins, and run the returned task when the fencing has succeeded. That
+   * task records the success as evidence, but only for the view in which the fencing began.
    */
   Runnable fencingBegins(NodeName target) {
     Optional<Heartbeats> ofThisView = heartbeats;

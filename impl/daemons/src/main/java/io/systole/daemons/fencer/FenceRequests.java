@@ -97,7 +97,7 @@ final class FenceRequests {
   }
 
   private Element question(FenceRequest request, NodeName peer) {
-    // Keep the client name of a DC's request unchanged: controllers recognise it by that name.
+    // Keep the client name of a DC's request: controllers identify the DC's fencings by it.
     String client = request.client() + (request.epoch().isPresent() ? "" : " on " + context.node());
     Element.Builder question =
         Element.builder("fence")
@@ -110,7 +110,6 @@ final class FenceRequests {
     return question.build();
   }
 
-  /** Receives the peer's answer to a relayed request. */
   private final class Relayed implements Reply {
 
     private final long handle;

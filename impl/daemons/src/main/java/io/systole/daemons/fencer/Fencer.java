@@ -205,7 +205,7 @@ final class Fencer {
     }
   }
 
-  /** The configured devices and the epoch, on which a manual (de)registration is based. */
+  /** The present {@code <devices>} with the epoch, as the base for adding or removing by hand. */
   private Element known() {
     Element.Builder known = configured.toBuilder();
     state()
@@ -366,8 +366,8 @@ final class Fencer {
 
   /**
    * Whether this is the first report that this node was fenced in its present boot. A restarted
-   * fencer finds that fencing in the history again. A marker file prevents a second report, which
-   * would end a node that an administrator has started again.
+   * fencer finds the same fencing in the fencing history again. A marker file prevents a second
+   * report, because that report would end a node that an administrator has started again.
    */
   private boolean isFirstReport(FencingRecord record) {
     Disk disk = context.platform().disk();
@@ -419,7 +419,7 @@ final class Fencer {
     context.log().info(line);
   }
 
-  /** Serves the fencing requests that are not relayed to another node's fencer. */
+  /** Serves the fencing requests that this node's fencer handles itself, without relaying. */
   private final class OwnRounds implements FenceRequests.Rounds {
 
     @Override

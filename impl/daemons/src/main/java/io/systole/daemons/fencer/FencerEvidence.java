@@ -25,7 +25,7 @@ final class FencerEvidence {
   private Optional<EvidenceShell> shell = Optional.empty();
   private List<String> links;
 
-  /** Kept across shells. With one worker, a shell frees the UDP port before the next opens it. */
+  /** Shared by successive shells. On one worker, the UDP port is freed before it is reopened. */
   private record Kept(Platform.Worker worker, EventJournal journal) {}
 
   FencerEvidence(RoleContext context, PowerQueries queries) {
@@ -35,7 +35,7 @@ final class FencerEvidence {
     context.onEngineChange(this::followLinks);
   }
 
-  /** Opens or closes the shell as {@code <devices>} demands. A failed shell is replaced. */
+  /** Opens or closes the {@code EvidenceShell} by the option's value. Replaces a failed shell. */
   void configured(Element devices) {
     if (!Values.isTrue(devices.attribute(EvidenceOption.ATTRIBUTE, ""))) {
       closeShell();
@@ -82,8 +82,8 @@ final class FencerEvidence {
   }
 
   /**
-   * Call it when a fence agent starts, and run the result if the agent succeeds. That records the
-   * success as evidence, if the device cuts the target's power.
+   * Call this when a fence agent starts, and run the returned task if the agent succeeds. The task
+   * records the success as evidence, if the device cuts the target's power.
    */
   Runnable agentStarts(FencingEffect.RunAgent run, FencingConfiguration configuration) {
     return shell.isPresent() && PowerSupplies.areCutBy(configuration, run.device(), run.aim())

@@ -113,7 +113,7 @@ final class FencerPeers implements EngineListener {
 
   @Override
   public void disconnected(String reason) {
-    // The fencing group is disconnected at the same time, and its listener ends the process.
+    // Nothing to do: the group "fencing" is disconnected too, and its listener ends the process.
   }
 
   private void answer(NodeName sender, Element message) {
@@ -143,9 +143,7 @@ final class FencerPeers implements EngineListener {
     }
   }
 
-  /**
-   * @param payload the question or answer that caused the event; empty for a new view
-   */
+  /** @param payload the question or answer that {@code event} is about; empty for a new view */
   private void step(QuestionMachine.Event event, Optional<Element> payload) {
     Step<QuestionMachine.State, QuestionMachine.Effect> step = machine.step(state, event);
     state = step.state();

@@ -112,7 +112,7 @@ final class FencerWatchdog implements EngineListener {
     step(new WatchdogEvent.WaitOrdered(number, target, length));
   }
 
-  /** Passes an order of the fencing protocol to the machine, if it targets this watchdog. */
+  /** Informs the machine if a fencer was ordered to fence this node by its watchdog. */
   void orderSeen(FencingMessage.Execute order) {
     if (order.device().equals(WatchdogTargets.DEVICE)
         && order.aim().target().equals(context.node())
@@ -121,7 +121,7 @@ final class FencerWatchdog implements EngineListener {
     }
   }
 
-  /** Fences this node by its watchdog: it is alone, and no other device has turned it off. */
+  /** Has the watchdog reset this node, when the node is alone and other devices have failed. */
   void fenceSelf() {
     if (permits.refusal(context.node()).isEmpty()) {
       step(new WatchdogEvent.SelfFenced());
@@ -195,7 +195,7 @@ final class FencerWatchdog implements EngineListener {
     if (order != null) {
       Optional<String> failure =
           ownFailure.or(() -> permits.refusal(order.aim().target()).map(WatchdogRefusal::message));
-      // Report that the agent used its whole timeout, so that the fencing machine won't retry.
+      // Report the whole timeout as used up, so that the fencing machine does not retry.
       FencingEvent.AgentFinished event =
           new FencingEvent.AgentFinished(
               order.call(),

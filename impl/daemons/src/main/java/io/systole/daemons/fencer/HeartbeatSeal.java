@@ -39,8 +39,8 @@ final class HeartbeatSeal {
   }
 
   /**
-   * Verifies a heartbeat and returns its note. Empty if it has another key, was altered, or is not
-   * newer than the last heartbeat. The threads of all sockets call this.
+   * Verifies a heartbeat and returns its note. Empty if the heartbeat was signed with another key,
+   * was altered, or is not newer than the last one. The threads of all sockets call this.
    */
   synchronized Optional<String> open(byte[] heartbeat) {
     int end = heartbeat.length - MAC_BYTES;

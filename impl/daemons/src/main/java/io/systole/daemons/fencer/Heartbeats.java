@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 /**
  * The heartbeats of one view. Each node announces a new key and its address through the engine, as
  * {@code <heartbeat-key view="" key="" address="" port=""/>}, with a child {@code <link
- * address=""/>} for each further link. Heartbeats are signed with that key, so they are as
- * trustworthy as the engine, and invalid in any other view. Only the fencer's event loop may use
- * this, except {@link #received}.
+ * address=""/>} for each further link. A node signs its heartbeats with its key. So they are as
+ * trustworthy as the engine's messages, and invalid in any other view. Only the fencer's event loop
+ * may use this, except {@link #received}.
  */
 final class Heartbeats {
   static final Duration INTERVAL = Duration.ofMillis(100);
@@ -33,7 +33,10 @@ final class Heartbeats {
   /** For how many intervals a peer may be silent. Counting local ticks omits our own pauses. */
   private static final int MAX_MISSED = 3;
 
-  /** How many heartbeats announce a fencing. The engine can't: it stalls while a node is lost. */
+  /**
+   * In how many heartbeats a successful fencing is announced. The engine cannot carry that news,
+   * since it stalls while a node is lost.
+   */
   private static final int FENCING_REPEATS = 50;
 
   private static final int FIRST_HEARTBEAT_TICKS = 100;
@@ -131,14 +134,14 @@ final class Heartbeats {
             .ifPresent(note -> context.loop().post("heartbeat", () -> arrived(node, note))));
   }
 
-  /** An agent of this node has cut a peer's power. */
+  /** Makes the next heartbeats announce that a fence agent here has cut the peer's power. */
   void fenced(NodeName node) {
     if (view.nodes().contains(node)) {
       fencedTicks.put(node, ticks);
     }
   }
 
-  /** Raises the consensus time of this node's engine, and asks all peers to raise theirs. */
+  /** Raises the engine's consensus time here, and asks all peers by heartbeat to do the same. */
   void askForPatience() {
     requests++;
     patience.begin(() -> {});
@@ -149,7 +152,7 @@ final class Heartbeats {
     return requests + "@" + context.node();
   }
 
-  /** At most how long the node has been silent: since its last heartbeat, or the view's start. */
+  /** An upper bound for the time since the node's last heartbeat, or since the view began. */
   Duration silenceOf(NodeName node) {
     return INTERVAL.multipliedBy(ticks - lastTicks.getOrDefault(node, 0L) + 1);
   }

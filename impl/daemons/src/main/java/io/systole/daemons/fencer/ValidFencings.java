@@ -13,12 +13,12 @@ import java.util.function.Supplier;
 
 /**
  * Answers which fencings are still valid. After a pause of this process, a request may be handled
- * before the view that shows that a fenced node has returned. So the fencer first sends itself a
- * message through the engine, and answers when that arrives. Spec: {@code PausedWitness}.
+ * before a queued view in which a fenced node has returned. So the fencer first sends itself an
+ * echo through the engine, and answers when the echo arrives. Spec: {@code PausedWitness}.
  */
 final class ValidFencings {
 
-  /** The longest wait for that message. It exceeds Corosync's default time to form a ring. */
+  /** The longest wait for the echo. It exceeds Corosync's default time to form a ring. */
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private final EventLoop loop;
@@ -48,7 +48,7 @@ final class ValidFencings {
         client, loop.after(LIMIT, "valid fencings", () -> answer(client, Element.of(now.name()))));
   }
 
-  /** Call this for each new view, after {@code FencingWitness} has processed it. */
+  /** Call this for each new view, after {@code FencingWitness} has processed the view. */
   void viewChanged(boolean member) {
     views++;
     confirmations.viewChanged(member);
@@ -59,7 +59,7 @@ final class ValidFencings {
     return confirmations.delivered(sender, message);
   }
 
-  /** Answers once the view is confirmed. After a new view it waits again: more may be queued. */
+  /** Answers once the view is confirmed. Starts over after a new view, as more may be queued. */
   private void confirm(Reply client, EventLoop.Timer limit) {
     long before = views;
     confirmations.confirm(() -> {

@@ -74,14 +74,14 @@ final class WatchdogPermits {
     return Objects.requireNonNull(targets.waits().get(target));
   }
 
-  /** The length of this node's watchdog lease. It grows only once peers wait long enough for it. */
+  /** The length of this node's watchdog lease, limited by how long peers wait for its reset. */
   Duration lease() {
     EngineTimes times = context.configuration().engine().quorum().times();
     Duration wait = targets.waits().get(context.node());
     return wait == null ? times.lease(timeout) : times.leaseWithin(wait, timeout);
   }
 
-  /** One {@code <watchdog-refusal>} for each reason. */
+  /** One {@code <watchdog-refusal>} per reason against watchdog fencing, with the nodes. */
   ImmutableList<Element> report() {
     TreeMap<WatchdogRefusal, String> nodes = new TreeMap<>();
     refused.forEach((node, refusal) -> nodes.merge(refusal, node.value(), (a, b) -> a + " " + b));

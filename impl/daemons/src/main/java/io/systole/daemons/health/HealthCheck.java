@@ -6,9 +6,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Repeats one examination of the machine that may block forever. It uses at most one thread, so
- * that a hanging disk does not pile up threads. Time is counted in calls of {@code look}, so that a
- * pause of the process is not taken for a hang.
+ * Repeats one examination of the machine, such as a test write, that may block forever. Only one
+ * examination runs at a time, so that a hanging disk does not pile up threads. Time is counted in
+ * calls of {@code look}, so that a pause of the process is not taken for a hang.
  */
 final class HealthCheck {
 
@@ -31,7 +31,7 @@ final class HealthCheck {
     this.thread = thread;
   }
 
-  /** Returns the latest result. Begins the next examination unless one is running. */
+  /** Returns the latest symptom, if any. Begins the next examination unless one is running. */
   synchronized Optional<Symptom> look() {
     if (!running) {
       running = true;
@@ -39,7 +39,7 @@ final class HealthCheck {
       try {
         thread.execute(this::examine);
       } catch (RejectedExecutionException noThread) {
-        // A lack of threads is no fault of the examined part. The next call tries again.
+        // No thread is free, which is not the symptom examined here. The next look() tries again.
         running = false;
       }
     } else if (++looks >= PATIENCE) {
@@ -56,7 +56,7 @@ final class HealthCheck {
     }
   }
 
-  /** Records a result, unless the examination counted as hanging: that symptom then stays. */
+  /** Records an examination's result. After a hang, the symptom "does not respond" stays. */
   private synchronized void ended(Optional<Symptom> found) {
     running = false;
     if (looks < PATIENCE) {

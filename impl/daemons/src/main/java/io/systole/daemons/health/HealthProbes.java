@@ -81,7 +81,7 @@ final class HealthProbes {
     }
     long low = Math.min(LOW_MEBIBYTES, Long.parseLong(found.group(1)) / 1024 / LOW_PART);
     long available = Long.parseLong(found.group(2)) / 1024;
-    // Name the limit, not the amount: each change of the reason makes the DC plan again.
+    // Name the limit, not the free memory: each change of this text makes the DC plan again.
     if (available < low / 4) {
       return Symptom.red("less than " + low / 4 + " MiB are available");
     }

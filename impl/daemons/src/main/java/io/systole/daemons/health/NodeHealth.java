@@ -28,7 +28,7 @@ public final class NodeHealth implements AutoCloseable {
   private static final String ATTRIBUTES = "attributes";
   private static final String HEALTHY = "green";
 
-  /** The name of the log folder's check. It is at worst yellow: resources run without a log. */
+  /** The name of the log folder's check. Its worst color is yellow: resources need no log. */
   private static final String LOGS = "logs";
 
   private final RoleContext context;
@@ -92,7 +92,10 @@ public final class NodeHealth implements AutoCloseable {
                 : check.look()));
   }
 
-  /** Resends a lasting symptom each time, since the cluster deletes a lost node's attributes. */
+  /**
+   * Sends a check's attributes. A lasting symptom is sent again each time, since the cluster
+   * deletes the attributes of a node that it has lost.
+   */
   private void publish(String name, Optional<Symptom> symptom) {
     record(name, symptom);
     RoleLink attributes = link.orElseThrow();
@@ -144,7 +147,7 @@ public final class NodeHealth implements AutoCloseable {
 
     @Override
     public void replied(Element answer) {
-      // Nothing to do: publish() has already noted the attribute as sent.
+      // Nothing to do: publish() has already recorded the attribute in "published".
     }
 
     @Override

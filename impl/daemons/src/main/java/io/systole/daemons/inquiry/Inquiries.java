@@ -24,7 +24,8 @@ import java.util.function.Consumer;
  * machine sees none of these messages. Only the event loop may use this.
  *
  * <p>The asking node sends {@code <inquiry>}. Each named node sends {@code <inquiry-accepted>} at
- * once and {@code <inquiry-answer>} later, so nobody waits long for a version that cannot answer.
+ * once and {@code <inquiry-answer>} later. A node that does not accept, such as one of an older
+ * version, is given up on quickly.
  */
 public final class Inquiries {
 
@@ -40,8 +41,8 @@ public final class Inquiries {
   private static final String ANSWERED = "inquiry-answer";
 
   /**
-   * The asking controller sets this attribute after it has checked the user's right to the
-   * question. Version 0.2.0 lacks that check, and passes on any question of a read-only user.
+   * The attribute by which the asking controller confirms that its user may ask the question.
+   * Version 0.2.0 does not check that right, and passes on any question of a read-only user.
    */
   private static final String PERMITTED = "permitted";
 

@@ -26,8 +26,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Answers the questions of {@link Inquiries} outside the event loop. A question cannot choose a
- * program, an argument, or any file other than a snapshot.
+ * Answers the questions of {@link Inquiries} outside the event loop. The asker cannot choose which
+ * program runs, or its arguments, and can name no file other than a snapshot.
  */
 public final class LocalAnswers implements Inquiries.Answerer {
 

@@ -19,9 +19,9 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 
 /**
- * Writes a log on a separate thread, so that a hanging disk stops no daemon. A caller waits until
- * its line is written, so a crash loses nothing, but does not wait while the writer is behind. Lost
- * lines are counted, and the log reports their number when it works again.
+ * Writes a log on a separate thread, so that a hanging disk stops no daemon. A caller normally
+ * waits until its line is written, so that a crash loses nothing. While the thread is behind,
+ * callers do not wait. Lost lines are counted, and their number is logged when writes work again.
  */
 final class LogWriter extends Handler {
 

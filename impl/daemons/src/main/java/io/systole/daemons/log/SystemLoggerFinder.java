@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
  * Forwards the JDK's own logging to {@code java.util.logging}, as the JDK would by default.
  *
  * <p>This class exists for speed. At start and at exit, the JDK searches the class path for a
- * logger finder, and opening every jar takes up to 0.2 s. The search always looks ahead to the next
- * jar that names a finder, and then for a second finder. So the first jar names two finders, and
- * the second jar names one.
+ * logger finder, and opening every jar takes up to 0.2 s. The search goes on until it has seen a
+ * second finder, and also a second jar that names a finder. To end it early, the first jar of the
+ * class path names two finders, and the second jar names one.
  */
 public class SystemLoggerFinder extends System.LoggerFinder {
 
-  /** An unused second finder. It exists so that the JDK stops its search in the first jar. */
+  /** An unused finder, so that the JDK's search for a second finder ends in the first jar. */
   public static final class Second extends SystemLoggerFinder {}
 
   @Override

@@ -171,8 +171,8 @@ public final class MessagingClient implements ClusterEngine {
       if (!open) {
         return;
       }
-      // The thread that calls the listeners must not wait, because the reply would be queued behind
-      // it.
+      // The thread that calls the listeners must not wait for a free place: the reply that frees a
+      // place would be queued behind that thread's work.
       boolean counted = !Thread.currentThread().equals(notifier);
       if (counted) {
         sends.acquireUninterruptibly();
@@ -188,7 +188,7 @@ public final class MessagingClient implements ClusterEngine {
               });
     }
 
-    /** Disconnects if the messaging role dropped a message: later ones must not overtake it. */
+    /** Disconnects if the messaging role dropped a message, so that no later one gets through. */
     private void notSent(@Nullable Throwable failure) {
       if (failure instanceof IpcException refused
           && refused.kind() == IpcException.Kind.BUSY
@@ -237,7 +237,7 @@ public final class MessagingClient implements ClusterEngine {
 
   private void queue(Runnable something) {
     if (Thread.currentThread().equals(notifier)) {
-      // Make room. This thread queues only endAll(), after which no other event matters.
+      // Make room in the queue. The notifier queues only endAll(), which makes other events moot.
       news.clear();
     }
     try {
@@ -247,7 +247,6 @@ public final class MessagingClient implements ClusterEngine {
     }
   }
 
-  /** Receives the messaging role's events, on the connection's thread. */
   private final class Incoming implements ClientListener {
 
     @Override

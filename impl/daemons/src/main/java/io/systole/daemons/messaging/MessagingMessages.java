@@ -46,8 +46,8 @@ final class MessagingMessages {
   private MessagingMessages() {}
 
   /**
-   * One stay of a process in a group, from its join to its leave. Stays are numbered, so that a
-   * late event of one stay is not mistaken for an event of the next.
+   * One membership of a process in a group, from joining to leaving. Stays are numbered, so that a
+   * late event of one stay is not mistaken for an event of the next stay.
    */
   record Stay(String group, long number) {
 

@@ -149,8 +149,8 @@ public final class MessagingRole implements Role {
   }
 
   /**
-   * Drops silent clients. Counts probes and not time: if this process itself was stopped, its
-   * clients' answers are only waiting to be read.
+   * Drops silent clients. It counts unanswered probes and not time: after a pause of this process,
+   * the clients' answers may only be waiting to be read.
    */
   private void probe() {
     for (Session session : sessions.values()) {
@@ -183,7 +183,7 @@ public final class MessagingRole implements Role {
     return context.orElseThrow();
   }
 
-  /** Receives the events that concern the node itself. */
+  /** Listens to {@code OWN_GROUP}: logs each view, and ends the process if the engine is lost. */
   private final class Own implements EngineListener {
 
     private final RoleContext started;

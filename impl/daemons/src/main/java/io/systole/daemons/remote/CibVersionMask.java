@@ -15,16 +15,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
 /**
- * Shows a CIB with an older feature set and schema. Pacemaker's tools on other machines refuse a
- * schema that they do not know, and see an empty cluster if the feature set is above their own. The
- * tools write these versions back, so a write keeps the cluster's versions where they are greater.
+ * Shows a CIB with an older feature set and schema than it has. Pacemaker's tools on other machines
+ * refuse a schema that they do not know, and see an empty cluster if the feature set is above their
+ * own. The tools write the older versions back, so in a write they are raised to the cluster's
+ * versions again.
  */
 final class CibVersionMask {
 
   private static final String VALIDATE_WITH = "validate-with";
   private static final String FEATURE_SET = "crm_feature_set";
 
-  /** The newest schema of Pacemaker 2.1.5. A CIB valid in it and in ours means the same. */
+  /** Pacemaker 2.1.5's newest schema. A CIB that is valid in both schemas has the same meaning. */
   private static final GrammarName OLDER_SCHEMA = GrammarName.V3_9;
 
   /** The feature set of Pacemaker 2.1.0. */
@@ -63,7 +64,7 @@ final class CibVersionMask {
     }
     Element taken = data;
     for (String name : ImmutableList.of(FEATURE_SET, VALIDATE_WITH)) {
-      // Fill in a missing feature set, but not a missing schema: a tool omits that on purpose.
+      // Fill in a missing feature set. Leave out a missing schema: a tool omits it on purpose.
       if (data.is("cib") && own.has(name) && (data.has(name) || name.equals(FEATURE_SET))) {
         taken = taken.with(name, greater(name, data.attribute(name, ""), own));
       }
@@ -104,7 +105,7 @@ final class CibVersionMask {
         parent.children().stream().map(one -> one.is(name) ? changed.apply(one) : one).toList());
   }
 
-  /** The newer of two feature sets or schemas: the one a tool wrote, or the cluster's. */
+  /** The written value of an attribute, unless it is a version older than that in {@code own}. */
   private static String greater(String name, String written, Element own) {
     String present = own.attribute(name, "");
     boolean older =

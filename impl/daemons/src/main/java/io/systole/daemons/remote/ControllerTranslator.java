@@ -49,7 +49,7 @@ record ControllerTranslator(String node) implements DaemonEmulator {
                 .toList());
   }
 
-  /** Answers a ping only if its node is reachable. A request without a node is for the DC. */
+  /** Answers a ping for the node that it names, or else the DC. Fails if that is no member. */
   private static Element ping(TunnelSession session, Element body) throws IpcException {
     Element controller =
         session.ask(CONTROLLER, Element.of("controller-state", "confirmed", "true"));

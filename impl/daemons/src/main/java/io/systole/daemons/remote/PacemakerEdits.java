@@ -66,7 +66,7 @@ final class PacemakerEdits {
     return command.allMatches() ? delete.with("all", "true") : delete;
   }
 
-  /** Builds the deletions. The data are one element to delete, or a section with several. */
+  /** Builds the deletions. {@code data} is the element to delete, or a section with several. */
   private static ImmutableList<Element> delete(PacemakerCommand command, Element data) {
     return (data.is(command.namedSection()) ? data.children() : ImmutableList.of(data))
         .stream()

@@ -162,7 +162,7 @@ final class PacemakerGateway {
     return found.size() == 1 ? found.getFirst() : Element.of("xpath-query").withChildren(found);
   }
 
-  /** Sends edits. A whole CIB or patchset in them is first adapted to the cluster's versions. */
+  /** Sends edits. A whole CIB or a patchset in an edit first gets the cluster's own versions. */
   private void write(
       PacemakerCommand command, ImmutableList<Element> edits, int fittings, Ending ending) {
     List<Element> data = edits.stream().flatMap(edit -> edit.children().stream()).toList();

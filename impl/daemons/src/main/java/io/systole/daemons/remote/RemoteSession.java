@@ -25,8 +25,8 @@ import java.util.logging.Logger;
 
 /**
  * One connection of a tool on another machine: a login, then commands, each with one reply. A tool
- * opens two connections, for commands and for notifications, and sends on each connection the
- * client id that the other connection has received.
+ * opens two connections, one for commands and one for notifications. Each login returns a client
+ * id, and the tool sends that id on its other connection.
  */
 final class RemoteSession implements Peer {
 
@@ -53,8 +53,8 @@ final class RemoteSession implements Peer {
   private final LinkedBlockingQueue<Outgoing> outgoing = new LinkedBlockingQueue<>();
 
   /**
-   * The unsent change notification. A newer notification replaces it. The peer then finds that the
-   * patchset does not fit its copy, and asks for the whole CIB.
+   * The change notification that is not sent yet. A newer notification replaces it. The tool then
+   * finds that the patchset does not fit the tool's copy of the CIB, and asks for the whole CIB.
    */
   private final AtomicReference<Optional<Element>> news = new AtomicReference<>(Optional.empty());
 
@@ -66,7 +66,7 @@ final class RemoteSession implements Peer {
 
     record Reply(Element reply) implements Outgoing {}
 
-    /** A placeholder: the writer sends whichever notification is then in {@link #news}. */
+    /** Makes the writer thread send the notification that is in {@link #news} by then. */
     record News() implements Outgoing {}
 
     record End() implements Outgoing {}
@@ -96,7 +96,6 @@ final class RemoteSession implements Peer {
     this.log = shared.log();
   }
 
-  /** Serves until the connection ends. */
   void run() {
     try (place;
         socket) {

@@ -24,8 +24,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * One tool on a remote node. A separate thread handles its requests and events in order. The user
- * that the node reports for the tool is ignored, since the node could report any user.
+ * The session of one tool on a remote node. A separate thread handles the tool's requests and
+ * events in order. The user that the remote node reports for the tool is ignored, since that node
+ * could report any user.
  */
 final class TunnelSession implements Peer {
   private static final int MAX_WAITING = 256;
@@ -84,7 +85,7 @@ final class TunnelSession implements Peer {
     return ask(role, body, this::askAsCluster);
   }
 
-  /** As {@link #ask}, but may return before the reply: see {@link IpcClient#queue}. */
+  /** As {@link #ask}, but may return before the daemon replies: see {@link IpcClient#queue}. */
   void queue(String role, Element body, Element query) throws IpcException {
     Element _ =
         ask(

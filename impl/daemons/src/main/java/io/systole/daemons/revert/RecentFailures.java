@@ -21,16 +21,16 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Cleans up the failures that a reverted change may have caused, since they could keep a service
- * stopped.
+ * Cleans up the resource failures that a reverted change may have caused, since such failures could
+ * keep a service stopped.
  *
  * @param attributes sends a request to this node's attribute manager
  */
 record RecentFailures(RevertAttempt.Daemon cib, RevertAttempt.Daemon attributes) {
 
   /**
-   * Clears the failures from {@code since} on. For the services in {@code down} it clears older
-   * failures too, because the clocks of nodes may differ.
+   * Clears the failures from the time {@code since} on. The services in {@code down} lose their
+   * older failures too, because the clocks of nodes may differ.
    */
   void clear(Instant since, List<String> down) throws IOException {
     ClusterState cluster = Services.present(cib.ask(Element.of("query")));
@@ -53,8 +53,8 @@ record RecentFailures(RevertAttempt.Daemon cib, RevertAttempt.Daemon attributes)
   }
 
   /**
-   * Clears a resource's failures on a node. An active resource keeps its history, since only the
-   * history shows that it still runs with the parameters of the reverted change.
+   * Clears a resource's failures on a node. If the resource is active there, its history stays:
+   * only the history shows that the resource still runs with the reverted change's parameters.
    */
   private void clear(ClusterState cluster, Node node, String id) throws IOException {
     if (instances(cluster, id).noneMatch(one -> one.status().running().contains(node))) {

@@ -36,10 +36,10 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * One attempt to keep or undo a change whose deadline has passed. It blocks. Its edit applies only
- * to the CIB version that it has read, so only one node's attempt succeeds.
+ * One attempt to keep or undo a change whose deadline has passed. The attempt blocks. Its edit
+ * applies only to the CIB version that was read, so only one node's attempt succeeds.
  *
- * <p>It acts with the rights of the cluster. To limit that power, it undoes only the change that
+ * <p>The attempt has the rights of the cluster. To limit that power, it undoes only the change that
  * added the pending revert, and only if no administrator has changed anything since.
  *
  * @param reverted receives the time of a change that was undone, and the services that were down
@@ -56,7 +56,8 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
   private record Step(Cib before, Cib after, Instant time) {}
 
   /**
-   * Keeps or undoes the change. Returns empty if that is postponed or left to another node.
+   * Keeps the change if its services work, or else undoes it. Returns empty if the decision is
+   * postponed or left to another node.
    *
    * @param lastResort whether to drop the revert if this node's history lacks the change
    * @param interrupted whether a command has made a temporary change since the revert was stored
@@ -87,7 +88,7 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
         new ConfigurationMerge(cib.root(), step.get().before().root(), false).merged();
     List<CibEdit> edits = new ArrayList<>(ConfigurationEdits.between(cib.root(), restored));
     edits.addAll(Authors.edits(cib.root(), restored, Optional.of(Author.Simple.ADMINISTRATOR)));
-    // Erase old failures of resources that the revert brings back; nobody else can in time.
+    // Erase old failures of resources that the revert restores. A later cleanup is too late.
     for (RevivedFailure failure : RevivedFailure.between(cib.root(), restored)) {
       Stream.of(failure.orphan().id(), failure.orphan().configId())
           .distinct()
@@ -99,7 +100,7 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     return decision;
   }
 
-  /** Removes a pending revert early, if a change since the CIB {@code applied} cancels it. */
+  /** Removes a pending revert before its deadline, if a change after {@code applied} cancels it. */
   Optional<RevertDecided> dropIfCancelled(PendingRevert order, Cib applied)
       throws IOException, CibException {
     Cib cib = Cib.of(manager.ask(Element.of("query")));
@@ -134,9 +135,9 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
   }
 
   /**
-   * Searches the CIB's history backwards for the change that added the revert. Where automatic
-   * changes were dropped, entry numbers and versions jump by the same amount. Any other gap ends
-   * the search, since it could hide a change.
+   * Searches the CIB's history backwards for the change that added the revert. The search passes a
+   * gap of dropped automatic changes, where entry number and CIB version jump by the same amount.
+   * Any other gap ends the search, since that gap could hide a change.
    */
   private Optional<Step> step(Cib cib, PendingRevert order) throws IOException, CibException {
     CibVersion present = cib.version().ofConfiguration();

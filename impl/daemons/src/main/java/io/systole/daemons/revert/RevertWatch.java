@@ -32,8 +32,9 @@ public final class RevertWatch implements AutoCloseable {
   private static final Duration RETRY = Duration.ofSeconds(5);
 
   /**
-   * A node whose history lacks the earlier configuration drops the revert this long after the
-   * deadline. A controller that starts after the deadline gives the services this much time.
+   * If this node's history lacks the configuration to restore, the revert is dropped this long
+   * after the deadline. Also, a controller that starts after the deadline waits this long for the
+   * services to work.
    */
   private static final Duration GRACE = Duration.ofMinutes(1);
 
@@ -122,7 +123,10 @@ public final class RevertWatch implements AutoCloseable {
     }
   }
 
-  /** Uses a new connection, since the CIB manager holds a refused change until that closes. */
+  /**
+   * Makes one attempt on a new connection. The CIB manager holds a refused change until the
+   * client's connection closes.
+   */
   private void attempt(
       PendingRevert order, Optional<Cib> overtaken, boolean lastResort, boolean byCommand) {
     String failure = "";

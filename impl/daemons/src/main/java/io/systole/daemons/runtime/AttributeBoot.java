@@ -6,8 +6,9 @@ import java.nio.file.Path;
 import java.util.logging.Level;
 
 /**
- * The boot id that labels this node's transient attributes. A clean stop also ends the attributes,
- * but the DC cannot purge them on absent nodes. So if a node is absent, the stop changes the id.
+ * The boot id that labels this node's transient attributes; attributes with an old id are void. A
+ * clean stop of this node must also remove its attributes, but the DC cannot purge the copies on
+ * absent nodes. So a stop changes the id if another node is absent.
  */
 public final class AttributeBoot {
 
@@ -36,7 +37,7 @@ public final class AttributeBoot {
     }
   }
 
-  /** The file that counts the calls of {@code end}, with one byte per call. */
+  /** The file whose size counts the clean stops of this node that an absent node has missed. */
   private static Path stops(RoleContext context) {
     return context.configuration().run().resolve("missed-stops");
   }

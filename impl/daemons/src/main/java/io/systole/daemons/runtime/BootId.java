@@ -20,7 +20,7 @@ public final class BootId {
   private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
   private static final String FILE = "run-id";
 
-  /** The prefix of an id that could not be stored, and so lasts only as long as its process. */
+  /** The prefix of an id that could not be stored, and so is lost when the process ends. */
   private static final String UNKEPT = "unkept-";
 
   private BootId() {}
@@ -31,10 +31,10 @@ public final class BootId {
   }
 
   /**
-   * The id of this run: the kernel's boot id, plus an id in a folder that is lost with the node's
-   * power. The second part distinguishes the runs of a node that shares its machine with others.
+   * The id of this run: the kernel's boot id, plus a random id stored in {@code memory}. The random
+   * id distinguishes the runs of a node that shares its machine with other nodes.
    *
-   * @param memory the folder; it is created if it is missing
+   * @param memory a folder that is lost with the node's power; it is created if it is missing
    */
   public static String of(Path memory, Logger log) {
     try {
@@ -50,7 +50,10 @@ public final class BootId {
     }
   }
 
-  /** The id of this run, or only its kernel part if this user can't read the rest. No writes. */
+  /**
+   * Reads the id of this run, and writes nothing. Returns only the kernel's boot id if this user
+   * cannot read the file with the random id.
+   */
   public static String visible(Path memory) throws IOException {
     Path file = memory.resolve(FILE);
     String kernel = Files.readString(BOOT_ID).strip() + "/";
@@ -78,7 +81,7 @@ public final class BootId {
       PrivateFiles.write(draft, id);
       Files.createLink(file, draft);
     } catch (FileAlreadyExistsException anotherRoleWasFirst) {
-      // The other role's id is used.
+      // Another role has created the file first, and the id in that file is used.
     } finally {
       Files.deleteIfExists(draft);
     }

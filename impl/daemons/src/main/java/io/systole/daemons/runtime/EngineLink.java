@@ -113,7 +113,6 @@ public final class EngineLink implements AutoCloseable {
     }
   }
 
-  /** Passes the engine's events from its threads to the role's event loop. */
   private final class OnLoop implements EngineListener {
 
     private final EngineListener listener;

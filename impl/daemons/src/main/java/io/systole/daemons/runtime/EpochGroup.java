@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.logging.Level;
 
 /**
- * A role's membership in the group {@code epoch}, in which the DC announces its epoch. The role
- * keeps working when the engine is lost, and joins again when the engine is back. Only the role's
+ * A role's membership in the group {@code epoch}, in which the DC announces each new epoch. If the
+ * engine is lost, the role keeps working, and joins again when the engine is back. Only the role's
  * event loop may use this.
  */
 public final class EpochGroup implements AutoCloseable {
@@ -38,7 +38,7 @@ public final class EpochGroup implements AutoCloseable {
   }
 
   /**
-   * Begins to join. Nothing is received until the engine is available.
+   * Begins to join the group. No epoch is received until the engine is available.
    *
    * @param seen receives each epoch that a DC announces, on the loop
    */
@@ -83,7 +83,7 @@ public final class EpochGroup implements AutoCloseable {
     ask();
   }
 
-  /** Asks the DC for its epoch. A new view may lose a message, so it asks again in each view. */
+  /** Asks the DC for its epoch. Called again in each view, as a new view may lose messages. */
   private void ask() {
     membership
         .filter(m -> !informed && m.listener().inView)
@@ -130,12 +130,11 @@ public final class EpochGroup implements AutoCloseable {
     }
   }
 
-  /** Passes events from the engine's thread to the loop. */
   private final class OnLoop implements EngineListener {
 
     /**
-     * Whether the engine has disconnected. The loop may see that before the result of the join.
-     * Only the loop uses these fields.
+     * Whether the engine has disconnected, which the loop may learn before the join's result. Only
+     * the loop uses this field and the next.
      */
     private boolean lost;
 

@@ -24,7 +24,6 @@ public final class EventLoop implements Executor {
   private final Deque<Runnable> own = new ArrayDeque<>();
   private volatile boolean stopping;
 
-  /** A scheduled event that can be cancelled. */
   public interface Timer {
 
     /** Cancels the timer. If called on the loop, the timer's event is certain not to run. */
@@ -37,7 +36,7 @@ public final class EventLoop implements Executor {
     /** Queues a turn after the earlier turns. May block while the queue is full. */
     void submit(String what, Runnable turn);
 
-    /** As {@link #submit}, but if the loop is idle, the turn may run on the caller's thread. */
+    /** As {@link #submit}, but an idle loop may run the turn on the caller's thread. */
     default void lend(String what, Runnable turn) {
       submit(what, turn);
     }
@@ -116,7 +115,7 @@ public final class EventLoop implements Executor {
     return timer;
   }
 
-  /** Does work on the caller's thread. If that takes too long, {@code overdue} runs on the loop. */
+  /** Runs {@code work} on this thread, and {@code overdue} on the loop if the limit passes. */
   public void limit(Duration limit, Runnable work, Runnable overdue) {
     Timer timer = after(limit, "time limit", overdue);
     try {

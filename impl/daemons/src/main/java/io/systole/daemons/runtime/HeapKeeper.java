@@ -2,15 +2,15 @@ package io.systole.daemons.runtime;
 
 /**
  * Keeps the heap in proportion to the live data. By itself, the serial collector of Java 25 leaves
- * old garbage until the heap has its maximum size, which may be gigabytes. Until then it also keeps
- * the young generation as small as it was at the start.
+ * old garbage until the heap has its maximum size, which may be gigabytes. Until that size is
+ * reached, the collector also keeps the young generation as small as at the start.
  */
 public final class HeapKeeper {
 
   /** The least growth, in bytes, that is worth the pause of a garbage collection. */
   private static final long LEAST_GROWTH = 32L << 20;
 
-  /** After this many checks with an unchanged heap size, a burst of work counts as over. */
+  /** If the heap's size is unchanged for this many checks, its growth counts as ended. */
   private static final int CALM_LOOKS = 4;
 
   private final Runtime heap = Runtime.getRuntime();
@@ -36,9 +36,9 @@ public final class HeapKeeper {
   }
 
   /**
-   * Collects garbage when the heap has grown by the size of its live data, so that the cost is
-   * proportional to the growth. It collects again after the growth has ended, since only then is
-   * the memory of a large plan garbage.
+   * Collects garbage when the heap has grown by the size of its live data, so that the cost of
+   * collecting is proportional to the growth. Collects again when the growth has ended, since the
+   * memory of a large plan becomes garbage only after the planning.
    */
   void look() {
     long size = heap.totalMemory();

@@ -15,7 +15,7 @@ public final class KeyedTimers<K> {
     this.loop = loop;
   }
 
-  /** Replaces the timer of that key. */
+  /** Starts a timer for the key, and cancels any running timer of the same key. */
   public void start(K key, Duration delay, Runnable handler) {
     cancel(key);
     running.put(

@@ -20,9 +20,10 @@ import java.util.logging.Logger;
 
 /**
  * Validates a role's messages against {@code schemas/ipc/ROLE.rnc}. Messages from clients are
- * always validated. Messages from the role or another daemon of its build are validated only if the
- * property {@code systole.messages} or the variable {@code SYSTOLE_MESSAGES} is {@code strict}, as
- * in tests and the demo. Only a bug can make them invalid, and that should not stop production.
+ * always validated. Messages from the role itself, or from another daemon of the same build, are
+ * validated only in strict mode, as in tests and the demo. Only a bug can make those messages
+ * invalid, and a bug of that kind should not stop production. The mode is on if the property {@code
+ * systole.messages} or the variable {@code SYSTOLE_MESSAGES} is {@code strict}.
  */
 public final class MessageGrammar implements MessageCheck {
 
@@ -36,8 +37,9 @@ public final class MessageGrammar implements MessageCheck {
   private static final int LONGEST_QUOTE = 600;
 
   /**
-   * Clients whose requests have no user input, and are not validated. An executor usually has no
-   * others, and so never compiles its grammar, which would delay an agent's first change by 0.15 s.
+   * The clients whose requests have no user input, and are not validated. An executor usually has
+   * no other clients, and so never compiles its grammar. Compiling would delay an agent's first
+   * change of the CIB by 0.15 s.
    */
   private static final ImmutableSet<String> OWN_CLIENTS =
       ImmutableSet.of("controller", "supervisor", Peer.WAITING_AGENT);

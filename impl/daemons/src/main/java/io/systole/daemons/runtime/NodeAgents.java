@@ -37,14 +37,14 @@ public final class NodeAgents {
   public record ResourceAgents(
       AgentRunner runner, Runnable beforeCall, OperationTimeSpans starts, Watcher watcher) {
 
-    /** See {@link AgentRunner#start}. */
+    /** Starts an agent by {@link AgentRunner#start}, after running {@code beforeCall}. */
     public AgentRun start(AgentCall call) {
       beforeCall.run();
       return starts.around(call, () -> runner.start(call));
     }
   }
 
-  /** The folder that is lost with the node's power: see {@link AgentEnvironment#memory}. */
+  /** The node's folder that does not survive a power loss: {@link AgentEnvironment#memory}. */
   public static Path memory(RoleContext context) {
     return AgentEnvironment.memory(context.configuration());
   }

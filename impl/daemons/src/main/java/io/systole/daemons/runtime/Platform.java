@@ -39,7 +39,7 @@ public interface Platform {
   /** Runs work that may block, outside the event loop. */
   void aside(String name, Runnable work);
 
-  /** Runs work whose only effect is that later work is faster. A simulation leaves it out. */
+  /** Runs work that only speeds up later work, such as loading classes. A simulation skips it. */
   default void warmUp(Runnable work) {}
 
   /** Creates a worker for tasks that may block and must run in order. */

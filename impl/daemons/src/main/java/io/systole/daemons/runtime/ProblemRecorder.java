@@ -46,7 +46,7 @@ final class ProblemRecorder extends Handler {
 
   @Override
   public void flush() {
-    // The journal writes as soon as it can.
+    // Nothing to flush: the event journal writes each event as soon as it can.
   }
 
   @Override

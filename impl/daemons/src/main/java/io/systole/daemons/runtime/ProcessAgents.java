@@ -41,8 +41,9 @@ final class ProcessAgents implements Agents {
   }
 
   /**
-   * The account for alert agents. A node's group of administrators includes {@link #ALERT_USER}.
-   * Without a group, only the daemons' user may reach the daemons, so agents run as that user.
+   * The account for alert agents if the daemons run as root: {@link #ALERT_USER} with the node's
+   * group of administrators. Empty if the node has no such group. Only the daemons' user may then
+   * reach the daemons, so alert agents run as that user.
    */
   private static Optional<AlertAgents.Account> account(RoleContext context) {
     return System.getProperty("user.name").equals("root")

@@ -54,7 +54,7 @@ public final class RoleHost implements AutoCloseable {
   private Optional<ProblemRecorder> problems = Optional.empty();
 
   /**
-   * The objects that the hosts of one process share.
+   * The objects that all instances of {@code RoleHost} in one process share.
    *
    * @param engines opens the engine
    * @param build the build id that is sent to peers
@@ -130,7 +130,7 @@ public final class RoleHost implements AutoCloseable {
     return context.loop();
   }
 
-  /** Makes each ping pass through these loops too, so that its answer covers all of them. */
+  /** Answers each ping only after these loops of other roles have handled it too. */
   public void answerFor(ImmutableList<EventLoop> loops) {
     companions = loops;
   }
@@ -179,8 +179,8 @@ public final class RoleHost implements AutoCloseable {
                 started.completeExceptionally(e);
               }
             });
-    // Open the socket first: that fails while another process of this role is alive. Requests that
-    // arrive meanwhile are queued behind the start.
+    // Open the socket before the role starts: opening fails while another process of this role is
+    // alive. Requests that arrive meanwhile are queued behind the role's start.
     server = Optional.of(openServer());
     context.surroundings().servers().put(role.name(), server.get());
     problems = Optional.of(ProblemRecorder.attach(context));

@@ -24,9 +24,9 @@ public final class RoleLink implements AutoCloseable {
   private static final Duration SLOWEST_RETRY = Duration.ofSeconds(2);
 
   /**
-   * The pause between attempts to connect grows to the time waited divided by this. On a slow
-   * machine, frequent attempts of the supervisor would take processor time from the starting
-   * daemons, which have a lower priority.
+   * The pause between attempts to connect grows to the total time waited, divided by this number.
+   * On a slow machine, frequent attempts of the supervisor would take processor time from the
+   * starting daemons, which have a lower priority.
    */
   private static final int WAIT_PER_PAUSE = 25;
 
@@ -165,12 +165,11 @@ public final class RoleLink implements AutoCloseable {
     throw new IllegalStateException("an answer failed in an unknown way", failure);
   }
 
-  /** Passes events from the connection's thread to the loop. */
   private final class Forwarder implements ClientListener {
 
     /**
-     * Whether the loop has seen the connection begin and end. It may see the end first. Only the
-     * loop uses these fields.
+     * Whether the loop has seen the connection's start, and its end. The end may come first. Only
+     * the loop uses these two fields.
      */
     private boolean begun;
 

@@ -33,7 +33,7 @@ public final class StartState {
     };
   }
 
-  /** Builds the CIB request that updates the node's {@code standby} pairs, or else adds one. */
+  /** Builds the CIB request that sets {@code standby} in the {@code <node>} {@code listed}. */
   public static Element change(Element listed, String value) {
     List<Element> changed =
         listed.children(SET).stream()

@@ -8,13 +8,14 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Confirms that the view is current, by sending echo messages to this node itself. While a node is
- * missing, Corosync delivers nothing, except what it sent at the token's last visit. So one echo is
- * not enough: a second one is sent when the first has come back. Only the event loop may use this.
+ * Confirms that the view is current: this node sends itself echo messages through the engine. While
+ * a node is missing, Corosync delivers only the messages that it sent when its token last came by.
+ * The first echo may be among those, so a second echo is sent when the first has come back. Only
+ * the event loop may use this.
  */
 public final class ViewConfirmations {
 
-  /** The echo's element name. No machine sees it, and older controllers ignore it silently. */
+  /** The element name of an echo. Older controllers ignore it, and no state machine sees it. */
   public static final String ECHO = "echo";
 
   private final NodeName self;
@@ -28,7 +29,7 @@ public final class ViewConfirmations {
     this.multicast = multicast;
   }
 
-  /** Runs the handler when the view is confirmed, or has ended. */
+  /** Runs the handler when two echoes have confirmed the view, or when the view has ended. */
   public void confirm(Runnable handler) {
     echo(() -> echo(handler));
   }
@@ -42,7 +43,7 @@ public final class ViewConfirmations {
     return message.is(ECHO);
   }
 
-  /** Ends all waits, since the echoes of the old view may be lost. */
+  /** Runs the next step of each confirmation now, since the old view's echoes may be lost. */
   public void viewChanged(boolean member) {
     inView = member;
     List<Runnable> ended = List.copyOf(waiting.values());

@@ -8,8 +8,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Logger;
 
 /**
- * Creates the carrier threads of virtual threads when the process starts, and keeps them alive. The
- * JDK would create each carrier at its first use, and end it after 30 s without work.
+ * Creates the platform threads that carry virtual threads when the process starts, and keeps them
+ * alive. The JDK would create each carrier at its first use, and end it after 30 s idle.
  */
 public final class VirtualThreads {
   private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
@@ -33,8 +33,8 @@ public final class VirtualThreads {
   }
 
   /**
-   * Starts all carrier threads and the JDK's timer thread. Each virtual thread spins until all of
-   * them run, so each needs its own carrier. Then it parks, which needs the timer.
+   * Makes the JDK start all carrier threads and its timer thread. One virtual thread per carrier
+   * spins until all of them run, which takes all carriers. Each then parks, which takes the timer.
    */
   private static void occupy(int carriers) {
     AtomicInteger absent = new AtomicInteger(carriers);

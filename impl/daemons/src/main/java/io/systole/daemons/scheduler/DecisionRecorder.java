@@ -57,8 +57,8 @@ final class DecisionRecorder {
     }
 
     /**
-     * The changes since an earlier input. The quorum may change one plan after the nodes do, so a
-     * change of the quorum reports all nodes again.
+     * The changes since an earlier input. Quorum may change one plan later than the nodes that
+     * cause the change. So when quorum changes, all nodes are reported as changed.
      */
     News since(Input earlier) {
       boolean votes = quorate != earlier.quorate;
@@ -100,7 +100,7 @@ final class DecisionRecorder {
               Sets.filter(node.attributes().keySet(), name -> name.startsWith("fail-count-"))));
     }
 
-    /** The assumed earlier state of a node seen for the first time, so it counts as changed. */
+    /** The earlier state to assume for a new node: its online flag flipped, so it has changed. */
     Condition opposite() {
       return new Condition(!online, false, false, health, failures);
     }
@@ -140,7 +140,7 @@ final class DecisionRecorder {
         .toList();
   }
 
-  /** The families that still have duties from an earlier plan in the ledger. */
+  /** One representative resource of each family that still has duties in the ledger. */
   private static Set<Resource> owing(ClusterState cluster, Families families) {
     Set<String> names = new HashSet<>();
     Duties.stored(cluster).stream()

@@ -45,12 +45,12 @@ final class KeptCib {
     return false;
   }
 
-  /** See {@link Planner#adopt}. */
+  /** Passes the {@code <failure-ages>} of a request on to {@link Planner#adopt}. */
   void adopt(Element ages, Duration elapsed) {
     planner.adopt(ages, elapsed);
   }
 
-  /** Plans for a DC, or else as {@code crm_simulate} does. */
+  /** Makes the DC's live plan if {@code forDc}, or else the plan of {@code crm_simulate}. */
   Plan plan(long nowSeconds, Duration elapsed, boolean forDc) {
     Element effective = EffectiveCib.of(cib.root());
     return forDc

@@ -128,7 +128,7 @@ public final class SchedulerRole implements Role {
     journal.close();
   }
 
-  /** Runs the planning. Past the limit it ends the process, since a thread can't be stopped. */
+  /** Runs the planning. Ends the process after {@code PLAN_LIMIT}: a thread can't be stopped. */
   private void inTime(Runnable planning) {
     RoleContext here = context.orElseThrow();
     here.loop()
@@ -171,7 +171,7 @@ public final class SchedulerRole implements Role {
       return;
     }
     Element ages = live.cluster().failureAges().written();
-    // Take the time before the reply: operations may end before the decisions are recorded.
+    // Take the time before replying, so that the decisions are dated before their operations.
     Instant planned = Instant.ofEpochMilli(context.orElseThrow().platform().nowMillis());
     request.reply(ages.children().isEmpty() ? graph : graph.plus(ages));
     if (request.peer().role().equals("controller")) {
@@ -181,7 +181,10 @@ public final class SchedulerRole implements Role {
     reportOptions(live.cluster().cib());
   }
 
-  /** Stores the input of a DC's plan. Any client can claim to be the DC, so check its user. */
+  /**
+   * Stores the input of a DC's plan. Any client can claim to be the DC, so the client must run as
+   * root or as the daemons' user.
+   */
   private void keepInput(IpcRequest request, Plan live, Element graph, Instant planned) {
     if (Values.isTrue(request.body().attribute("ledger", ""))
         && AccessPolicy.ownerAndRoot().allows(request.peer().credentials())

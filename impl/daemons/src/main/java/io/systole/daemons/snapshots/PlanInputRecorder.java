@@ -38,9 +38,9 @@ public final class PlanInputRecorder implements AutoCloseable {
   }
 
   /**
-   * Called on the planning thread, after the graph was sent. Never blocks.
+   * Stores the input of a plan that has work. Call it on the planning thread. Never blocks.
    *
-   * @param graph the transition graph as it was sent
+   * @param graph the transition graph as it was sent to the controller
    */
   public void planned(Cib input, Plan live, Element graph, Instant time) {
     if (live.graph().synapses().stream().noneMatch(one -> LedgerMarks.isWork(one.action()))) {
@@ -100,7 +100,7 @@ public final class PlanInputRecorder implements AutoCloseable {
     String text = PlanDifference.line(change);
     return switch (change) {
       case Change.OfNode one -> {
-        // An unfencing names no node, so that a query about the node still finds its fencing.
+        // An unfencing has no subject, so that a query about the node still finds the fencing.
         ImmutableList<String> subjects =
             one.action().equals("on") ? ImmutableList.of() : ImmutableList.of(one.node());
         yield Optional.of(new Snapshot.Decision(text, subjects, Snapshot.Decision.FENCED));

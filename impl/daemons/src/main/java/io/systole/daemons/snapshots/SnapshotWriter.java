@@ -17,16 +17,17 @@ import java.util.function.Supplier;
 import java.util.logging.Logger;
 
 /**
- * Stores snapshots. One worker packs them, and another worker writes them. So a hanging disk holds
- * back a bounded number of bytes, and no CIB. A snapshot is dropped if the queues are full. No
- * method fails, only {@link #close} waits, and each is safe for any thread.
+ * Stores snapshots of the CIB. One worker packs them into bytes, and another writes the files. So a
+ * hanging disk keeps only a bounded number of bytes in memory, and no parsed CIB. A snapshot is
+ * dropped if a queue is full. No method fails, only {@link #close} waits, and any thread may call
+ * them.
  */
 final class SnapshotWriter implements AutoCloseable {
 
   /** The most CIBs that wait to be packed. They share most of their elements. */
   static final int MAX_UNPACKED = 16;
 
-  /** The most bytes that wait for the disk, and so also the largest file. */
+  /** The most bytes that may wait for the disk. A larger snapshot is never stored. */
   static final int MAX_WAITING_BYTES = 8 << 20;
 
   /** Each queued disk task counts as at least this many bytes, which bounds their number. */
@@ -63,11 +64,11 @@ final class SnapshotWriter implements AutoCloseable {
   }
 
   /**
-   * Stores a CIB, within the limits that its own options set.
+   * Stores a CIB, within the limits on snapshots that the CIB's own options set.
    *
    * @param millis the CIB's time, in milliseconds since 1970
-   * @param summary called later on one thread, in the order of these calls. If it is empty, the CIB
-   *     is not worth keeping
+   * @param summary called later on the packing thread, in the order of the offers. If it returns
+   *     empty, the CIB is not stored
    */
   synchronized void offer(
       Series series, long millis, Cib cib, Supplier<Optional<Snapshot.Summary>> summary) {
@@ -142,7 +143,7 @@ final class SnapshotWriter implements AutoCloseable {
     });
   }
 
-  /** No fault here may end the process, which has more important work. */
+  /** Runs a task, and counts a failure as a lost snapshot. It must not end the process. */
   private void attempt(Task task) {
     try {
       task.run();

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Stores a snapshot of this node's CIB once it has settled after a change. A plan's stored input
- * shows the cluster before the actions, and only on the DC. These snapshots show the cluster
- * afterwards, on every node. Only the event loop may use this.
+ * Stores a snapshot of this node's CIB once the CIB has stopped changing. The stored input of a
+ * plan shows the cluster before the plan's actions, and exists only on the DC. These snapshots show
+ * the cluster after the actions, on every node. Only the event loop may use this.
  */
 public final class StateSnapshotRecorder implements AutoCloseable {
 
@@ -28,7 +28,7 @@ public final class StateSnapshotRecorder implements AutoCloseable {
   /** A CIB that keeps changing is stored anyway, this long after the first change. */
   static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
-  /** The least time between snapshots that differ only in the often changing node attributes. */
+  /** The least time between two snapshots that differ only in transient node attributes. */
   static final Duration ATTRIBUTES_ALONE = Duration.ofMinutes(10);
 
   private final RoleContext context;

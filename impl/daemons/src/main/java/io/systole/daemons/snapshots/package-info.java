@@ -1,4 +1,4 @@
-/** Keeps the inputs of plans and the states of the cluster, beside the work of the daemons. */
+/** Stores snapshots of the inputs of plans and of the cluster's states, in the background. */
 @NullMarked
 package io.systole.daemons.snapshots;
 

@@ -146,7 +146,7 @@ public final class CompactRole implements Role {
     return report.build();
   }
 
-  /** Listens to the controller. If it reconnects during a stop, it is asked again to leave. */
+  /** Listens to the controller, and repeats the request to leave after a reconnection. */
   private final class Link implements RoleLink.Listener {
 
     @Override
@@ -164,7 +164,7 @@ public final class CompactRole implements Role {
 
     @Override
     public void disconnected(IpcException reason) {
-      // The controller shares this process, so either both end or the link returns at once.
+      // The controller is in this process, so the link returns at once unless the process ends.
     }
   }
 }

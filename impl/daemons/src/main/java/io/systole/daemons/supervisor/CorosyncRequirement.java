@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.logging.Logger;
 
 /**
- * Makes the node's systemd unit require Corosync's, if the node runs on Corosync. A stop or restart
- * of Corosync then lets the node leave in order first. The packaged unit cannot have that line: it
- * serves the embedded engine too, and a drop-in cannot remove a dependency.
+ * Makes the node's systemd unit require Corosync's unit, if the node runs on Corosync. When
+ * Corosync is stopped or restarted, the node then first leaves the cluster cleanly. The packaged
+ * unit cannot have this dependency: the same unit serves nodes with the embedded engine, and a
+ * drop-in cannot remove a dependency.
  */
 public final class CorosyncRequirement {
 

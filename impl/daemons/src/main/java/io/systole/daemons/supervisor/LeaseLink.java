@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Asks the fencer for the lease that allows feeding the watchdog. It has its own link, separate
- * from the pings, since an answer waits for the engine.
+ * Asks the fencer for the lease that allows feeding the watchdog. These requests do not share a
+ * connection with the pings, since the fencer's answer has to wait for the engine.
  */
 final class LeaseLink implements RoleLink.Listener, AutoCloseable {
 
@@ -41,7 +41,7 @@ final class LeaseLink implements RoleLink.Listener, AutoCloseable {
 
           @Override
           public void failed(IpcException reason) {
-            // An older fencer knows no leases, and its peers rely on none. So assume a lease.
+            // An older fencer knows no leases, and its peers rely on none. So grant ourselves one.
             if (reason.error().code().equals("unknown-request")) {
               pass(new Lease(asked + timeoutMillis / 2, false));
             }
@@ -49,7 +49,7 @@ final class LeaseLink implements RoleLink.Listener, AutoCloseable {
         });
   }
 
-  /** Reads a lease. It runs from the time of the request, so a late answer can't prolong it. */
+  /** Reads a lease. It counts from the request's time, so a late answer can't prolong it. */
   static Optional<Lease> read(Element answer, long asked) {
     return switch (answer.attribute("status", "")) {
       case "granted" ->
@@ -73,7 +73,7 @@ final class LeaseLink implements RoleLink.Listener, AutoCloseable {
 
   @Override
   public void event(Element body) {
-    // This link subscribes to nothing.
+    // This link has no subscription, so no event arrives.
   }
 
   @Override

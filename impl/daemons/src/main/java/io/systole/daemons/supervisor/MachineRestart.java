@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.logging.Level;
 
 /**
- * Restarts the machine at once, without stopping anything cleanly. The trigger file is configured
- * and has no default, since a machine may run several nodes of a test. If the restart fails, the
- * node's resources and daemons are ended instead.
+ * Restarts the machine at once, without stopping anything cleanly, by writing to the configured
+ * {@code restart-trigger} file. That setting has no default, since a machine may run several nodes
+ * of a test. If the restart fails, the node's resources and daemons are ended instead.
  */
 final class MachineRestart {
 

@@ -17,7 +17,7 @@ final class NodeLifecycle {
         return Step.to(state.with(role.without(RolePhase.DOWN, state.awake())), report);
       }
       case UP, LEAVING -> {
-        // Handled below.
+        // The code after this switch restarts the role or gives up.
       }
     }
     ImmutableList<Long> restarts =
@@ -48,9 +48,9 @@ final class NodeLifecycle {
   }
 
   /**
-   * Ends all roles. If the failing role had {@code answered} first, the supervisor delays its own
-   * end and thus its restart. Otherwise the node would rejoin each time: the peers would never
-   * fence it, and would start nothing while they wait for it.
+   * Ends all roles. If the failing role had {@code answered} before it failed, the supervisor
+   * delays its own end, and thus its restart. Otherwise the node would rejoin after each restart.
+   * Its peers would then never fence it, and would start nothing while they wait for it.
    */
   static Step<SupervisorState, SupervisorEffect> giveUp(
       SupervisorState state, boolean answered, String why, SupervisorEffect... reports) {
@@ -66,8 +66,8 @@ final class NodeLifecycle {
   }
 
   /**
-   * Delays the controller's start if the node gave up shortly before this boot. If it joined at
-   * once and failed again, it would interrupt the recovery that its fencing has made possible.
+   * Delays the controller's start if the node gave up shortly before this boot. If the node joined
+   * at once and failed again, it would interrupt the peers' recovery of its resources.
    */
   static Step<SupervisorState, SupervisorEffect> returnLater(
       SupervisorState state, SupervisedRole controller, long ago) {
@@ -128,8 +128,8 @@ final class NodeLifecycle {
 
   /**
    * Begins to replace all roles by the installed build. The resources keep running, and the
-   * executor finishes its running operations. If a watchdog would reset the node while it has no
-   * roles, the resources are moved away first.
+   * executor finishes its running operations. But if the watchdog would reset the node while the
+   * roles are down, the resources are moved away first.
    */
   static Step<SupervisorState, SupervisorEffect> renew(
       SupervisorState state, SupervisorEffect report) {
@@ -196,7 +196,10 @@ final class NodeLifecycle {
         : role.equals(first) || first.phase() == RolePhase.RUNNING;
   }
 
-  /** A controller that was restarted while the node leaves has to be asked again. */
+  /**
+   * Asks the controller to leave, unless that request is pending. A controller that restarts while
+   * the node leaves is thus asked again.
+   */
   private static Step<SupervisorState, SupervisorEffect> askLeave(SupervisorState state) {
     return state.leaveAsked() || !controllerRuns(state)
         ? Step.to(state)
@@ -230,8 +233,8 @@ final class NodeLifecycle {
   }
 
   /**
-   * Whether a role needs no stop. The embedded engine outlives the replacement of the other roles,
-   * as Corosync does: without it the node would be lost, and fenced.
+   * Whether a role needs no stop: it is down, or it is the messaging role during an update. That
+   * role's engine keeps running, as Corosync would, or else the node would be lost and fenced.
    */
   static boolean isDone(SupervisorState state, SupervisedRole role) {
     boolean stays =

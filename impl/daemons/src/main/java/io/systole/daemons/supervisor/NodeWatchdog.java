@@ -5,9 +5,9 @@ import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 
 /**
- * The facts that decide whether the node's watchdog is fed; see {@link WatchdogRules}. Times
- * include the supervisor's own pauses, so that it does not mistake an old answer for a recent one
- * after it was stopped for a while.
+ * The facts that decide whether the node's watchdog is fed; see {@link WatchdogRules}. Times here
+ * keep running while the supervisor's process is paused, so that an answer from before a pause is
+ * not mistaken for a recent one.
  *
  * @param timeout the milliseconds after which the unfed device resets the node; 0 if the node has
  *     no watchdog
@@ -27,18 +27,18 @@ public record NodeWatchdog(
   public enum Device {
     /** The device is disarmed. */
     STOPPED,
-    /** An earlier supervisor has left the device armed, and this one has not opened it. */
+    /** An earlier supervisor has left the device armed. This supervisor has not opened it yet. */
     INHERITED,
     /** This supervisor has the device open. */
     ARMED
   }
 
   /**
-   * The resources of the node.
+   * The supervisor's knowledge of the node's resources.
    *
    * @param holding whether any resource may be active
    * @param asked when the executor was asked about its resources
-   * @param settled whether no start can have begun since: the executor is closed, or the cluster
+   * @param settled whether {@code holding} is final: the executor refuses orders, or the cluster
    *     has let the node leave. After a leave, unmanaged resources do not count
    */
   public record Load(boolean holding, long asked, boolean settled) {}
@@ -98,12 +98,12 @@ public record NodeWatchdog(
     return with(new Load(true, load.asked(), false));
   }
 
-  /** A copy in which no further start can begin. */
+  /** A copy in which {@code holding} is final, because no resource can start any more. */
   NodeWatchdog settled(boolean holding) {
     return with(new Load(holding, load.asked(), true));
   }
 
-  /** A copy in which resources may start again, so the executor's last answer is not final. */
+  /** A copy in which resources may start again, so that {@code holding} is no longer final. */
   NodeWatchdog unsettled() {
     return with(new Load(load.holding(), load.asked(), false));
   }

@@ -24,7 +24,7 @@ record OwnFencingNotice(boolean panic, String reason) {
 
           @Override
           public void failed(IpcException reason) {
-            // The connection has gone, and the next one subscribes again.
+            // The connection has gone. The supervisor subscribes again when it has reconnected.
           }
         });
   }

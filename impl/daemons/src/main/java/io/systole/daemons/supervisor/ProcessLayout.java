@@ -7,8 +7,8 @@ import io.systole.node.config.NodeConfiguration;
 import java.util.List;
 
 /**
- * How the roles of a node are divided among processes. The supervisor knows each process by one of
- * its roles.
+ * How the roles of a node are divided among processes. The supervisor names each process after one
+ * of its roles; the shared process is named after the controller.
  *
  * @param roles the roles, in the order in which they start
  * @param shared whether the controller's process, the core, runs all roles that need no separate
@@ -19,14 +19,14 @@ public record ProcessLayout(ImmutableList<String> roles, boolean shared) {
   public static final String CORE = "core";
 
   /**
-   * The roles with their own process. The engine and running agents must survive a restart of the
-   * core process, and the store's clients must not exhaust that process.
+   * The roles that always have their own process. The engine and running agents must survive a
+   * restart of the core process, and the store's clients must not overload the core process.
    */
   private static final ImmutableSet<String> ALONE =
       ImmutableSet.of(
           SupervisorMachine.MESSAGING, SupervisorMachine.EXECUTOR, SupervisorMachine.COORDINATION);
 
-  /** The layout of daemons that still run from an earlier supervisor; without any, this one. */
+  /** This layout, or else the layout of the daemons that an earlier supervisor left running. */
   public ProcessLayout orAsRunning(NodeConfiguration configuration) {
     List<Long> owners =
         core().stream()

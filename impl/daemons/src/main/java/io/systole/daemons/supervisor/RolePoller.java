@@ -52,7 +52,7 @@ record RolePoller(Told told, LongSupplier now, boolean condition) {
     told.step(new SupervisorEvent.HoldingTold(holds(state), asked, now.getAsLong()), "resources");
   }
 
-  /** An older executor lacks "due". Its count of all waiting operations is used instead. */
+  /** Reads the reply to closing. If an older executor sends no "due", "waiting" is used. */
   private void executorClosed(Element state) {
     String due = state.attribute("due", state.attribute("waiting", "0"));
     boolean holding = holds(state) || !due.equals("0");

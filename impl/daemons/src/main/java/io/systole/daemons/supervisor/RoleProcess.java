@@ -108,7 +108,7 @@ final class RoleProcess implements NodeHost.Supervised {
 
   @Override
   public void onExit(Consumer<RoleEnd> heard) {
-    // Process.onExit would need a new thread at the moment of the end.
+    // Wait on a thread started now: Process.onExit would need a new thread when the child ends.
     child.ifPresent(process ->
         Thread.ofVirtual()
             .name("end of " + pid())

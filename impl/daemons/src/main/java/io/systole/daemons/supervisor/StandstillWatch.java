@@ -11,14 +11,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Detects that the store's process neither answers nor uses the processor. Of two replicas, one may
- * go on alone only when the other's process has ended. So such a process is killed before {@code
- * ping-timeout}, while a busy one gets the whole timeout. Only the event loop may use this.
+ * Detects that the store's process neither answers nor uses the processor. With two replicas, one
+ * may go on alone only after the other's process has ended. So a process that stands still is
+ * killed before {@code ping-timeout}, while a busy process gets the whole timeout. Only the event
+ * loop may use this.
  */
 final class StandstillWatch implements RoleLink.ReplyHandler {
   static final Duration INTERVAL = Duration.ofMillis(500);
 
-  /** How many idle checks make a standstill. Unlike a time, a count omits our own pauses. */
+  /** How many checks without progress make a standstill. A count omits this process's pauses. */
   private static final int MAX_STILL_LOOKS = 3;
 
   /** The processor time that the background threads of a blocked process may use. */
@@ -36,7 +37,10 @@ final class StandstillWatch implements RoleLink.ReplyHandler {
     this.ping = ping;
   }
 
-  /** Watches a process while it is one of two replicas, until the returned timer is cancelled. */
+  /**
+   * Watches the store's process until the returned timer is cancelled. A standstill is reported
+   * only in a cluster that expects two votes.
+   */
   static EventLoop.Timer start(
       RoleContext context, NodeHost.Supervised process, RoleLink link, Runnable stoodStill) {
 

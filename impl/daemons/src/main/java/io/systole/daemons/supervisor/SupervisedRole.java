@@ -1,12 +1,12 @@
 package io.systole.daemons.supervisor;
 
 /**
- * A role under supervision. Times are of the supervisor's waking time, see {@link
+ * A role under supervision. Times are on a clock that omits the supervisor's own pauses; see {@link
  * SupervisorState#awake()}.
  *
  * @param pid the process's id, 0 if there is none
  * @param build the build of the process, empty until the process has reported it
- * @param since when the phase began; for a resting role, when its rest ends
+ * @param since when the phase began; in the phase RESTING, when the role is started again
  * @param heard when the role last answered
  * @param failures how often in a row the role ended soon after its start
  * @param hung for how long the role was stuck during those failures
@@ -50,7 +50,10 @@ public record SupervisedRole(
     return new SupervisedRole(name, newPhase, pid, build, now, heard, failures, hung, restarts);
   }
 
-  /** A copy after a failure. Unless it came {@code soon} after the start, the count restarts. */
+  /**
+   * A copy that counts a failure. If the role did not fail {@code soon} after its start, the count
+   * of failures in a row begins again at 1.
+   */
   SupervisedRole failed(boolean soon) {
     int row = soon ? failures + 1 : 1;
     return new SupervisedRole(
@@ -64,7 +67,7 @@ public record SupervisedRole(
         : new SupervisedRole(name, phase, pid, build, since, heard, 0, 0, restarts);
   }
 
-  /** A copy in which {@link #hung} has grown by the time since the role last answered. */
+  /** A copy with the time since the role's last answer added to {@link #hung}. */
   SupervisedRole hungUntil(long now) {
     return new SupervisedRole(
         name, phase, pid, build, since, heard, failures, hung + now - heard, restarts);

@@ -18,8 +18,8 @@ final class SupervisionTimer {
   }
 
   /**
-   * Schedules the next check in {@code millis}. If both the pending check and the new one are due
-   * within a tick, the pending one stays. Else a stream of events could postpone it forever.
+   * Schedules the next check in {@code millis}, replacing the pending check. But if both are due
+   * within a tick, the pending check stays, so that a stream of events cannot postpone it forever.
    */
   void plan(long millis, long tick) {
     if (urgent && millis <= tick) {

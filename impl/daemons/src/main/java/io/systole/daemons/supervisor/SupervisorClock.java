@@ -12,8 +12,8 @@ final class SupervisorClock {
   private SupervisorClock() {}
 
   /**
-   * The milliseconds until the next check is needed. That is more than a tick only while all roles
-   * have answered and no ping is due.
+   * The milliseconds until the roles have to be checked again. This exceeds one tick only while all
+   * roles have answered and no ping is due.
    */
   static long untilNextLook(SupervisorState state) {
     SupervisorLimits limits = state.limits();
@@ -71,8 +71,9 @@ final class SupervisorClock {
   }
 
   /**
-   * Kills a process in a standstill at once, since the other node's replica waits for it. A role
-   * that keeps failing gets its whole {@code ping-timeout}, lest short hangs end the node.
+   * Kills the store's process at once if it stands still, since the other node's replica waits for
+   * it. A role that keeps failing gets its whole {@code ping-timeout} instead, so that short hangs
+   * do not make the node give up.
    */
   static Step<SupervisorState, SupervisorEffect> stoodStill(
       SupervisorState state, SupervisedRole role, long pid) {
@@ -94,7 +95,7 @@ final class SupervisorClock {
         new SupervisorEffect.Kill(role.name(), pid));
   }
 
-  /** Pings a running role if that is due. The ping timeout counts from that due time. */
+  /** Pings a running role if a ping is due. The ping timeout begins when the ping is due. */
   private static Step<SupervisorState, SupervisorEffect> running(
       SupervisorState state, SupervisedRole role) {
     long due = role.heard() + state.limits().peace();
@@ -105,8 +106,8 @@ final class SupervisorClock {
   }
 
   /**
-   * Handles a role that does not answer. After repeated hangs the node gives up, since it might
-   * otherwise rejoin the cluster after each restart.
+   * Handles a role that does not answer. After repeated hangs the node gives up, instead of
+   * rejoining the cluster after each restart of the role.
    */
   private static Step<SupervisorState, SupervisorEffect> silent(
       SupervisorState state, SupervisedRole role) {

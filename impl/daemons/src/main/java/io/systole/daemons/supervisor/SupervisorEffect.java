@@ -27,10 +27,10 @@ public sealed interface SupervisorEffect {
    */
   record CloseExecutor() implements SupervisorEffect {}
 
-  /** Ask the process to end in order. */
+  /** Ask the process to end cleanly (SIGTERM). */
   record Terminate(String role, long pid) implements SupervisorEffect {}
 
-  /** End the process. */
+  /** End the process by force (SIGKILL). */
   record Kill(String role, long pid) implements SupervisorEffect {}
 
   /** Ask the controller to have this node's resources moved away; ends in {@code LeaveEnded}. */

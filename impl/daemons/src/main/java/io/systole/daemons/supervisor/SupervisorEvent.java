@@ -10,7 +10,7 @@ public sealed interface SupervisorEvent {
   record Began(long now) implements SupervisorEvent {}
 
   /**
-   * An earlier supervisor gave up on a failing role, and ended before its delay was over.
+   * An earlier supervisor gave up on a failing role, and ended before {@code stayAway} was over.
    *
    * @param ago the milliseconds since it gave up; negative if the time of day was set back
    */
@@ -56,10 +56,10 @@ public sealed interface SupervisorEvent {
    */
   record LeaveEnded(boolean left, String reason, long now) implements SupervisorEvent {}
 
-  /** The store's process neither answers nor uses the processor, and the other replica waits. */
+  /** The store's process neither answers nor computes, so the other node's replica is blocked. */
   record StoodStill(String role, long pid, long now) implements SupervisorEvent {}
 
-  /** The executor runs no more operations, or does not answer. */
+  /** The reply to {@code Finish}: the executor's operations have ended, or the request failed. */
   record Finished(String role, long pid, long now) implements SupervisorEvent {}
 
   /**

@@ -47,15 +47,15 @@ public record SupervisorLimits(
   static final long LONGEST_CALM = 10_000;
 
   /**
-   * The most failures of a role in a row. The limit per minute is not enough, since the pauses
-   * between restarts keep a role below it.
+   * The most failures of a role in a row. The pauses between restarts keep a failing role below
+   * {@code restartsPerMinute}, so that limit alone is not enough.
    */
   static final int FAILURES_IN_A_ROW = 20;
 
   /** How long a node that has given up stays out of the cluster, so that its peers fence it. */
   static final long STAY_AWAY = 120_000;
 
-  /** The least time from giving up to rejoining, in which the peers fence and recover. */
+  /** The least time from giving up to rejoining, so that the peers can fence and recover. */
   static final long RETURN_AFTER = 240_000;
 
   /** The shortest interval between checks of the roles. Only a check detects a timeout. */

@@ -8,10 +8,11 @@ import java.util.function.BiFunction;
 /**
  * Decides which of a node's processes are started, killed and stopped, and when.
  *
- * <p>The first role starts first, since the others communicate through it. Once it answers, the
- * others start in parallel. The controller starts when all but the executor and the store answer. A
- * process that an earlier supervisor left running is adopted. A process that ends is restarted at
- * once, and after pauses if it ends again soon. A process that does not answer is killed first.
+ * <p>The first role of the list starts alone, since the other roles communicate through it. Once it
+ * answers, the others start in parallel. The controller starts when all roles but the executor and
+ * the store answer. A process that an earlier supervisor left running is adopted. A process that
+ * ends is restarted at once, or after a pause if it keeps ending. A process that does not answer is
+ * killed and then restarted.
  *
  * <p>All roles end when roles fail too often, when a role can't work as it is configured, or when
  * the program was replaced: a node with half of its roles, or with roles of two builds, is worse
@@ -30,7 +31,7 @@ public final class SupervisorMachine
   /** The role that knows whether anything still runs on the node. */
   public static final String CONTROLLER = "controller";
 
-  /** The role that connects the others with the cluster, where Corosync does not. */
+  /** The role that runs the embedded engine. A node with Corosync does not have it. */
   static final String MESSAGING = "messaging";
 
   /** The role that knows which resources the node holds. */
@@ -214,7 +215,7 @@ public final class SupervisorMachine
                 + " is installed now, so it is not started beside roles of build "
                 + state.build()
                 + ": all roles are restarted in order");
-    // Stop without leaving: the cluster can't move resources off a node that lacks a role.
+    // Skip the request to leave: the cluster can't move resources off a node that lacks a role.
     return state.phase() == NodePhase.LEAVING || role.name().equals(EXECUTOR)
         ? Step.to(
             without.ending(NodePhase.STOPPING, state.ending().orElse(Ending.NEW_BUILD), 0), alarm)

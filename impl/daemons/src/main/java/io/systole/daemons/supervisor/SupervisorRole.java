@@ -123,7 +123,7 @@ public final class SupervisorRole implements Role {
     }
   }
 
-  /** Ends only the supervisor, so the next can adopt its roles. {@code askStop} ends those. */
+  /** Ends only the supervisor; the next one adopts the roles. {@code askStop} ends the roles. */
   @Override
   public void stop() {
     links.values().forEach(RoleLink::close);
@@ -176,8 +176,8 @@ public final class SupervisorRole implements Role {
   }
 
   /**
-   * Schedules the next check of the roles. While a role is not connected, that is the next tick,
-   * because no disconnection would report the end of its process.
+   * Schedules the next check of the roles. While any role has no connection, the check is at the
+   * next tick, because no disconnection would reveal that the role's process has ended.
    */
   private void planLook() {
     long tick = state().limits().tick();
@@ -347,7 +347,7 @@ public final class SupervisorRole implements Role {
     owner.ended(ending);
   }
 
-  /** Empty without a service manager: nothing restarts the node then, so it needs no mark. */
+  /** The give-up mark. Empty without a service manager, since nothing restarts the node then. */
   private Optional<GiveUpMark> mark() {
     return host().hasServiceManager() ? Optional.of(new GiveUpMark(context())) : Optional.empty();
   }
@@ -432,7 +432,7 @@ public final class SupervisorRole implements Role {
    * @param restarted whether a service manager starts another supervisor when this one fails
    */
   static SupervisorLimits limits(Supervision configured, boolean restarted) {
-    // With a watchdog, the supervisor's end resets the node, so it need not delay a restart.
+    // With a watchdog, giving up resets the node, so the supervisor need not delay its own end.
     boolean wouldReturn = restarted && configured.watchdog().isEmpty();
     return new SupervisorLimits(
         configured.pingInterval().toMillis(),

@@ -63,7 +63,7 @@ public record SupervisorState(
     return Iterables.tryFind(roles, role -> role.name().equals(name)).toJavaUtil();
   }
 
-  /** With one role replaced by its successor of the same name. */
+  /** A copy in which {@code changed} replaces the role of the same name. */
   SupervisorState with(SupervisedRole changed) {
     return withRoles(
         ImmutableList.copyOf(

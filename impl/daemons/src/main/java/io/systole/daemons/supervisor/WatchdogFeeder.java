@@ -89,7 +89,7 @@ final class WatchdogFeeder implements NodeHost.Watchdog {
         }));
   }
 
-  /** Feeds, unless the call was queued too long: the peers assume that a feed is prompt. */
+  /** Feeds the device, unless this call was queued too long: peers assume that feeds are prompt. */
   @Override
   public void feed() {
     long ordered = nanos.getAsLong();
@@ -103,8 +103,8 @@ final class WatchdogFeeder implements NodeHost.Watchdog {
   }
 
   /**
-   * Waits until the device is disarmed, since the process may end next. The wait is limited: a pipe
-   * that stands in for the device and has no reader would block forever.
+   * Disarms the device and waits, since the process may end next. The wait is limited: if the
+   * device is a pipe without a reader, disarming would block forever.
    */
   @Override
   public void disarm() {

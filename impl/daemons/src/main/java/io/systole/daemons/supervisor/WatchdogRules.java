@@ -8,35 +8,36 @@ import io.systole.kernel.Step;
 import java.util.Optional;
 
 /**
- * When a supervisor feeds the node's watchdog. The node's peers count on it: some time after they
- * have lost a node they start its resources, without any sign that it is down. Spec: {@code
- * WatchdogNode}.
+ * Decides when a supervisor feeds the node's watchdog. The peers rely on the watchdog's reset: some
+ * time after they have lost a node, they start that node's resources without any sign that it is
+ * down. Spec: {@code WatchdogNode}.
  *
  * <ol>
- *   <li>The device is opened when the executor has answered for the first time. Before that no
- *       resource can be started here. To open it feeds it, so a device that an earlier supervisor
- *       has left counting is opened only when it may be fed.
- *   <li>It is never fed again once the cluster fences the node. If it does not count yet, it is
- *       opened then: a member whose executor cannot start has to be reset, too.
+ *   <li>The device is opened when the executor has answered for the first time. No resource can be
+ *       started here earlier. Opening the device also feeds it, so a device that an earlier
+ *       supervisor has left armed is opened only when it may be fed.
+ *   <li>The device is never fed again once the cluster fences the node. A disarmed device is armed
+ *       then: a member whose executor cannot start has to be reset, too.
  *   <li>A node that holds resources needs quorum, a lease, and recent answers of all roles.
  *   <li>A node without resources needs a lease while its controller could be ordered to start one.
  *   <li>An executor that is silent or has crashed counts as holding resources.
  *   <li>The device is disarmed when the supervisor ends and the node holds no resource. Otherwise
  *       the node is reset: nobody would look after its resources.
- *   <li>Only two things show that it holds none: the cluster has let it leave, or the executor has
- *       reported that after it was closed. A start may follow any other answer.
+ *   <li>Only two things show that the node holds no resource: the cluster has let the node leave,
+ *       or an executor that refuses further orders has reported no active resource. A start may
+ *       follow any other answer of the executor.
  * </ol>
  */
 final class WatchdogRules {
 
   private WatchdogRules() {}
 
-  /** An earlier supervisor has not disarmed the device, so resources may be active. */
+  /** Takes over a device that an earlier supervisor left armed. Resources count as active. */
   static Step<SupervisorState, SupervisorEffect> inherited(SupervisorState state) {
     return Step.to(state.with(state.watchdog().with(Device.INHERITED).inDoubt()));
   }
 
-  /** Records whether the node holds resources. The executor's first report arms the device. */
+  /** Records whether the node holds resources. The executor's first report arms the watchdog. */
   static Step<SupervisorState, SupervisorEffect> holdingTold(
       SupervisorState state, SupervisorEvent.HoldingTold told) {
     if (state.watchdog().load().settled() && state.phase() != NodePhase.UP) {
@@ -69,7 +70,10 @@ final class WatchdogRules {
     return lease.revoked() ? armedIfStopped(state, watchdog) : Step.to(state.with(watchdog));
   }
 
-  /** After the executor crashes, assume resources: it may have started one since it answered. */
+  /**
+   * Counts resources as active if the executor has crashed while the DC could order a start here.
+   * The executor may have started a resource since its last answer.
+   */
   static SupervisorState crashed(SupervisorState state, SupervisedRole role) {
     return role.name().equals(SupervisorMachine.EXECUTOR) && takesOrders(state)
         ? state.with(state.watchdog().inDoubt())
@@ -143,7 +147,10 @@ final class WatchdogRules {
             .isPresent();
   }
 
-  /** Whether the executor's report is overdue while it could be starting a resource. */
+  /**
+   * Whether the executor's report on its resources is overdue, while the executor could be starting
+   * a resource.
+   */
   private static boolean executorIsSilent(SupervisorState state) {
     NodeWatchdog watchdog = state.watchdog();
     return !watchdog.load().settled()
@@ -159,9 +166,9 @@ final class WatchdogRules {
   }
 
   /**
-   * Whether the role is the executor, and must be closed before it stops. Its final report can
-   * spare the node a reset, unless it falls silent first. Spec: {@code
-   * SupervisorNode!AwaitsClosing}.
+   * Whether the role is the executor, and must be made to refuse orders before it stops. If it then
+   * reports that no resource is active, the watchdog can be disarmed and does not reset the node.
+   * An executor that has fallen silent is not awaited. Spec: {@code SupervisorNode!AwaitsClosing}.
    */
   static boolean awaitsClosing(SupervisorState state, SupervisedRole role) {
     NodeWatchdog watchdog = state.watchdog();
@@ -173,7 +180,7 @@ final class WatchdogRules {
 
   /**
    * Makes the executor refuse orders, but only once the controller is down. A running controller
-   * would report those refusals, or make the executor take orders again.
+   * would report the refused orders, or make the executor take orders again.
    */
   static ImmutableList<SupervisorEffect> close(SupervisorState state) {
     return state.role(SupervisorMachine.CONTROLLER).stream()
@@ -182,7 +189,7 @@ final class WatchdogRules {
         : ImmutableList.of();
   }
 
-  /** While the node stops, it counts as holding resources if no executor runs to report them. */
+  /** For a stopping node: counts resources as active if no executor runs to report on them. */
   static SupervisorState doubtedIfLost(SupervisorState state) {
     boolean lost =
         state.role(SupervisorMachine.EXECUTOR).stream()
@@ -190,14 +197,17 @@ final class WatchdogRules {
     return lost && isUnsettled(state.watchdog()) ? state.with(state.watchdog().inDoubt()) : state;
   }
 
-  /** Whether the watchdog is armed, and may be disarmed only after the executor's final report. */
+  /** Whether the watchdog counts down, and can be disarmed once the executor's report is final. */
   private static boolean isUnsettled(NodeWatchdog watchdog) {
     return watchdog.device() != Device.STOPPED
         && !watchdog.load().settled()
         && !watchdog.lease().revoked();
   }
 
-  /** Ends the supervisor, and disarms the watchdog if safe. Spec: {@code WatchdogNode!Stopped}. */
+  /**
+   * Ends the supervisor. Disarms the watchdog unless the node may hold resources or is being
+   * fenced. Spec: {@code WatchdogNode!Stopped}.
+   */
   static Step<SupervisorState, SupervisorEffect> end(SupervisorState state, Ending why) {
     SupervisorState ended = state.withPhase(NodePhase.ENDED);
     NodeWatchdog watchdog = state.watchdog();
