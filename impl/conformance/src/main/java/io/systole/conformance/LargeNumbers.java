@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Replaces the large numbers of one step by their ranks. TLC's numbers have 32 bits, too few for
- * real views and incarnations, and the specifications only compare these numbers.
+ * Replaces the large numbers in a traced step by their ranks. View ids and incarnations exceed
+ * TLC's 32 bits, and the specifications need only the order of these numbers.
  */
 final class LargeNumbers {
 

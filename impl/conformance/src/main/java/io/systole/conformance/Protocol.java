@@ -58,7 +58,6 @@ public enum Protocol {
     return Stream.of(values()).filter(one -> Ascii.equalsIgnoreCase(one.machine, name)).findFirst();
   }
 
-  /** The protocol's name on the command line. */
   public String word() {
     return Ascii.toLowerCase(machine);
   }

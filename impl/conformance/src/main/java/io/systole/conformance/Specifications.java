@@ -55,7 +55,6 @@ public final class Specifications implements AutoCloseable {
     }
   }
 
-  /** Reads a text file from the class path. */
   static String text(String name) throws IOException {
     return Resources.toString(
         Resources.getResource(Specifications.class, "/" + name), StandardCharsets.UTF_8);

@@ -119,7 +119,6 @@ public final class TraceValidator<S, E, F> {
         form.operator(), form.names().node(traced.node()), values.get(0), values.get(1));
   }
 
-  /** Converts a step to TLA+ values: previous state, event, next state and effects. */
   private static <S, E, F> ImmutableList<Tla> values(Form<S, E, F> form, Trace.TracedStep traced) {
     Binding<S, E, F> binding = form.binding();
     S pre = form.states().cast(traced.pre());

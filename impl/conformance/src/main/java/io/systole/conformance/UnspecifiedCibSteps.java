@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * Recognises the steps of a replica that {@code spec/leadership} covers instead of {@code
- * spec/cib}: the choice among branched histories, and a term of survivors without quorum.
+ * spec/cib}: choosing among CIBs that have diverged, and beginning a term without quorum.
  */
 final class UnspecifiedCibSteps {
 

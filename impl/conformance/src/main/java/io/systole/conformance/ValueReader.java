@@ -58,12 +58,10 @@ final class ValueReader {
   private final Set<String> devices = new TreeSet<>();
   private final Map<String, String> configurations = new HashMap<>();
 
-  /** All nodes that have occurred in the values read so far. */
   Set<NodeName> nodes() {
     return nodes;
   }
 
-  /** All fence devices that have occurred in the values read so far. */
   Set<String> devices() {
     return devices;
   }

@@ -8,13 +8,11 @@ import io.systole.xml.Digest;
 /** Maps configurations and their changes to the values of a replica specification. */
 public interface CibContents {
 
-  /** Returns the value that identifies a configuration. */
   Tla is(Cib cib);
 
   /** Returns the value that identifies a configuration, given a digest that was seen before. */
   Tla is(Digest digest);
 
-  /** Returns the kind of a requested change. */
   Tla kind(CibChange change);
 
   /** Returns the configuration that a change will produce, as far as known at its request. */

@@ -14,8 +14,8 @@ import io.systole.xml.Digest;
 import java.util.function.Function;
 
 /**
- * The binding for replicas whose CIBs are known only by digest. The specification does not define
- * edits, so a change's result is taken from the step. The rest of the step is checked.
+ * Converts the steps of replicas whose CIBs are known only by digest. The specification does not
+ * define edits, so the CIB after a change is copied from the traced step, and is not checked.
  */
 public final class DigestCibBinding implements Binding<CibState, CibEvent, CibEffect> {
 
@@ -35,10 +35,10 @@ public final class DigestCibBinding implements Binding<CibState, CibEvent, CibEf
   private final Judge judge;
 
   /**
-   * Creates a binding that takes each change's result from the step.
+   * Creates a binding that copies the CIB after each change from the traced step.
    *
-   * @param ofCib gives the digest of a CIB's configuration
-   * @param ofDigest gives the same from the digest of the whole CIB
+   * @param ofCib maps a CIB to the digest of its configuration
+   * @param ofDigest maps the digest of a whole CIB to the digest of its configuration
    */
   public DigestCibBinding(
       NodeNumbering names, Function<Cib, String> ofCib, Function<Digest, String> ofDigest) {

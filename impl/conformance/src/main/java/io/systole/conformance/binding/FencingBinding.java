@@ -249,8 +249,8 @@ public record FencingBinding(FencingValues values)
   }
 
   /**
-   * The specification has no clock, only a flag {@code late} for an agent's result. The flag is set
-   * if the agent has taken any time and is not run again.
+   * Adds the flag {@code late} to an agent's result, because the specification has no clock. The
+   * flag is set if the agent's run took longer than zero, and the agent is not run again.
    */
   @Override
   public Tla event(FencingState pre, FencingEvent event, Step<FencingState, FencingEffect> step) {

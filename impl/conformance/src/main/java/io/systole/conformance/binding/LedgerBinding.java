@@ -27,8 +27,8 @@ import java.util.function.ToIntFunction;
 /**
  * Converts the ledger's states, events and effects for {@code spec/recovery/LedgerNode}.
  *
- * @param numbers gives each key a number, in the order of the keys
- * @param places gives one operation limit for all nodes; the specification has none per node
+ * @param numbers maps the transition keys to numbers that sort like the keys
+ * @param places converts the nodes' operation limits to the specification's single limit
  */
 public record LedgerBinding(
     Function<NodeName, Tla> nodes,
@@ -64,8 +64,8 @@ public record LedgerBinding(
             node -> Tla.of(NodeName.key(node.value())),
             key -> ordered.indexOf(key) + 1,
             limits ->
-                // The specification gets the limit of one node. "perNode" has the limits of all
-                // nodes, so that a change for another node still changes the value.
+                // The specification uses the limit of one node. The field "perNode" lists all
+                // limits, so that a change of another node's limit is noticed too.
                 places(
                         sites.stream()
                             .findFirst()

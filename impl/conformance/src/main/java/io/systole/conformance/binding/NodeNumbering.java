@@ -49,7 +49,6 @@ public record NodeNumbering(ImmutableList<NodeName> nodes, long first) {
         });
   }
 
-  /** Creates {@code count} nodes named {@code n1}, {@code n2}, and so on. */
   public static NodeNumbering count(int count) {
     return new NodeNumbering(
         IntStream.rangeClosed(1, count)
@@ -57,7 +56,6 @@ public record NodeNumbering(ImmutableList<NodeName> nodes, long first) {
             .collect(ImmutableList.toImmutableList()));
   }
 
-  /** Numbers the given nodes from 1. */
   public static NodeNumbering of(ImmutableSortedSet<NodeName> nodes) {
     return new NodeNumbering(nodes.asList());
   }

@@ -51,7 +51,10 @@ public record RecordValues(NodeNumbering names) {
         && !(field.getDeclaringRecord() == View.class && field.getName().equals("id"));
   }
 
-  /** Converts a value. Durations become milliseconds; keys, versions and deletions, numbers. */
+  /**
+   * Converts a value. A duration becomes its milliseconds. A transition key, a CIB version and a
+   * deleting edit each become a single number.
+   */
   public Tla of(Object value) {
     return switch (value) {
       case Boolean truth -> Tla.of(truth);

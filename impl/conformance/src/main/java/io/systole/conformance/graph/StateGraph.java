@@ -76,7 +76,6 @@ public final class StateGraph {
     return expanded.get(state);
   }
 
-  /** An outgoing edge, with the number of its target state. */
   public record Edge(Label label, int to) {}
 
   public ImmutableList<String> variables() {

@@ -14,18 +14,17 @@ final class ConfirmedFencings implements Check {
   private final Findings findings;
   private final Map<TraceLine.Life, Controller> controllers = new HashMap<>();
 
-  /** The fencings of one controller. */
   private static final class Controller {
     /** The fencing targets of the controller's current step, by transition and action. */
     final Map<TraceValue, String> targets = new HashMap<>();
 
     /**
-     * The fencing targets of earlier steps. Kept apart, because an empty remote node needs no
-     * fencer: its fencing action ends in the step in which it begins.
+     * The targets of fencing actions begun in earlier steps. Kept apart from {@code targets}: a
+     * remote node without resources needs no fencer, so its action begins and ends in one step.
      */
     final Map<TraceValue, String> awaited = new HashMap<>();
 
-    /** The nodes whose fencing action has succeeded, until the controller's step is read. */
+    /** The nodes whose fencing action has succeeded during the controller's current step. */
     final Map<String, TracePosition> done = new TreeMap<>();
 
     final Set<TraceValue> requests = new HashSet<>();

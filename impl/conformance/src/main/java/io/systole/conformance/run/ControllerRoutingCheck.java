@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Checks the routing between a controller and its traced machines (its parts). Each part must
- * receive messages and views unchanged. The controller must send each part's messages, and its
- * state must contain each part's state.
+ * Checks the routing between a controller and its traced machines, such as the election. Each
+ * machine must receive messages and views unchanged. The controller must send each machine's
+ * messages, and the controller's state must contain each machine's state.
  */
 final class ControllerRoutingCheck implements Check {
   private static final ImmutableSet<String> PARTS =
@@ -85,12 +85,11 @@ final class ControllerRoutingCheck implements Check {
     last.forEach((name, part) -> same(whole, whole.state().at(name), part, part.state()));
   }
 
-  /** A step's arguments, without the CIB facts that {@code Nodes} receives with a view. */
   private static TraceValue withoutFacts(TraceLine part) {
     return part.machine().equals("Nodes") ? part.args().only("view") : part.args();
   }
 
-  /** The arguments that the step {@code part} should receive from the controller's event. */
+  /** The arguments that a machine's step should get from the controller's step {@code whole}. */
   private static Optional<TraceValue> given(TraceLine whole, TraceLine part) {
     TraceValue sender = whole.args().at("sender");
     TraceValue message = whole.args().at("message");
@@ -99,7 +98,7 @@ final class ControllerRoutingCheck implements Check {
           Optional.of(TraceValue.of("sender", sender, "vote", message.at("vote")));
       case "MessageDelivered" ->
           Optional.of(TraceValue.of("sender", sender, "message", message.at("message")));
-      // After a daemon's timeout, the controller leaves its groups and makes up a view.
+      // Skip the view that a controller invents when it leaves its groups after a timeout.
       case "ViewChanged" ->
           Optional.of(whole.args().only("view")).filter(_ -> !whole.action().equals("TimerFired"));
       case "CibTold" -> Optional.of(whole.args().only("held"));

@@ -46,8 +46,8 @@ final class FencingResults implements Check {
   }
 
   /**
-   * Compares a fencing's result with the first one seen. Skips {@code LOST}, which is only a peer's
-   * guess until the originator's decision arrives.
+   * Compares a fencing's result with the first result of that fencing in any trace. Skips {@code
+   * LOST}, which a peer assumes only until the originator's decision arrives.
    */
   private void compare(TraceLine line, TraceValue record) {
     TraceValue status = record.at("conclusion", "status");

@@ -14,10 +14,10 @@ import java.util.Set;
  * IDs, and the sender's trace may end early or lack a process. So a received value that is in no
  * sender's trace is a problem in only two cases:
  *
- * <p>It arrives in place of the sender's next value about the same subject, which never arrives.
+ * <p>The sender has sent another value about the same subject instead, which never arrives.
  *
- * <p>It arrives between two values of one sending process. A connection keeps values in order, so
- * that process's trace would have to show it.
+ * <p>The value arrives between two values of one sending process. A connection keeps the order, so
+ * the value would have to be in that process's trace.
  */
 final class HandoverMatcher {
   private final Findings findings;
@@ -26,18 +26,18 @@ final class HandoverMatcher {
   private final Set<Fact> sentByManyProcesses = new HashSet<>();
   private final Set<Fact> notAwaited = new HashSet<>();
 
-  /** For each value, the size of its list in {@code bySubject} when the value was last sent. */
+  /** For each value, the index in {@code bySubject} of the value that is expected next. */
   private final Map<Fact, Integer> successors = new HashMap<>();
 
   private final Set<Subject> withGaps = new HashSet<>();
   private final Map<Connection, List<Received>> received = new LinkedHashMap<>();
 
   /**
-   * The topic of a value, such as one order or one attribute.
+   * The thing that a sent value describes, such as one order or one attribute.
    *
    * @param node the sender's node; empty if the sender may run on any node
    * @param machine the sending machine
-   * @param kind the name for this kind of value in the text of a problem
+   * @param kind the word for such values in problem reports, such as "order"
    */
   record Subject(String node, String machine, String kind, String key) {
     Fact is(TraceValue value) {
@@ -50,18 +50,18 @@ final class HandoverMatcher {
   /** How strictly a received value is compared with the sent values. */
   enum Weight {
     /**
-     * Like {@code CHECKED}. The value is also never delayed or repeated, so it shows how far the
-     * sender's trace had come.
+     * Like {@code CHECKED}, for a value that is never delayed or repeated. Its arrival proves that
+     * the sender's trace has reached the step that sent the value.
      */
     IN_ORDER,
-    /** A value that is missing from the sender's trace is suspect. */
+    /** The value may be reported as a problem if the sender's trace lacks it. */
     CHECKED,
     /**
-     * Checked only for its arrival between two sent values, because earlier values of its subject
-     * went to another process.
+     * The value is reported only if it arrives between two traced values of one process. Used where
+     * earlier values about the same subject went to another receiving process.
      */
     ENCLOSED,
-    /** The value is not checked: it may come from a daemon's shell, which writes no trace. */
+    /** The value is never reported, for example because a shell, which has no trace, sent it. */
     UNCHECKED
   }
 
@@ -122,8 +122,8 @@ final class HandoverMatcher {
       }
       List<Sent> all = bySubject.getOrDefault(subject, List.of());
       int index = next.getOrDefault(subject, withGaps.contains(subject) ? all.size() : 0);
-      // This value is in no trace. Perhaps the sender's trace has ended, so do not compare the
-      // subject's later values either.
+      // No trace has this value, perhaps because the sender's trace has ended. So skip the
+      // comparison for later values about the same subject.
       next.put(subject, all.size());
       if (value.weight() != Weight.UNCHECKED
           && value.weight() != Weight.ENCLOSED

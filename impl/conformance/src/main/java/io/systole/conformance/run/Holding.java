@@ -45,7 +45,7 @@ record Holding(TracePosition place, String node, Role role, long limit, boolean 
     }
   }
 
-  /** The holding that an order begins by a promotion, or by starting a run-once resource. */
+  /** The holding that begins if the order promotes, or starts a resource that may run once. */
   static Optional<Holding> begunBy(TraceLine line, TraceValue order) {
     Task operation = Task.of(order.at("operation", "name").text());
     TraceValue parameters = order.at("parameters");

@@ -19,7 +19,7 @@ final class Holdings {
   private final Map<Stay, ImmutableList<Holding>> carried = new HashMap<>();
   private final Map<Holding, End> ends = new HashMap<>();
 
-  /** By order key, the holdings that a probe has confirmed, or a stop or demotion failed to end. */
+  /** By order key, the holdings that still exist after the order's probe, stop or demotion. */
   private final SetMultimap<TraceValue, Holding> survivors = HashMultimap.create();
 
   /** The period during which a node obeys one epoch. */
@@ -128,7 +128,7 @@ final class Holdings {
     return Optional.ofNullable(byKey.get(key));
   }
 
-  /** The holdings that the stay's node already had when it began to obey the stay's epoch. */
+  /** The holdings that a node already had when it began to obey an epoch. */
   ImmutableList<Holding> carriedInto(Stay stay) {
     return carried.getOrDefault(stay, ImmutableList.of());
   }
@@ -137,7 +137,6 @@ final class Holdings {
     return Optional.ofNullable(ends.get(holding));
   }
 
-  /** Whether the result of the order with this key shows that the holding continues. */
   boolean survives(Holding holding, TraceValue key) {
     return survivors.containsEntry(key, holding);
   }

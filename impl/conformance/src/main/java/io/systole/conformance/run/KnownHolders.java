@@ -42,8 +42,8 @@ final class KnownHolders {
   }
 
   /**
-   * Handles a view. If a node has arrived, only the nodes in both views stay tracked: the new node
-   * may know that another one was fenced or has stopped a resource.
+   * Handles a new view. If a node has arrived, only the nodes that are in the old and the new view
+   * stay tracked: the arrived node may know of a fencing or a stop that this controller has missed.
    */
   void view(List<String> nodes) {
     List<String> newcomers = nodes.stream().filter(node -> !view.contains(node)).toList();
@@ -71,8 +71,8 @@ final class KnownHolders {
   }
 
   /**
-   * Handles a join message. A node is tracked from its confirmation on, which comes after its
-   * executor has adopted the epoch and before the epoch's first order.
+   * Handles a join message. Tracking of a node begins when the node confirms its join. By then the
+   * node's executor has adopted the epoch, and has not received an order of the epoch yet.
    */
   void join(String sender, TraceValue message) {
     TraceValue epoch = message.at("epoch");
@@ -134,8 +134,8 @@ final class KnownHolders {
   }
 
   /**
-   * Whether the holding still forbids a start or promotion elsewhere. It does not if the DC of
-   * {@code epoch} may know of an end that this controller has not seen.
+   * Whether the holding still forbids a start or promotion on another node. False if the DC of
+   * {@code epoch} may know that the holding has ended, although this controller has not seen that.
    */
   private boolean stands(Holding held, TraceValue joined, TraceValue epoch) {
     var end = holdings.endOf(held).filter(one -> one.epoch().equals(joined));

@@ -14,7 +14,7 @@ final class MessageDeliveryCheck implements Check {
   /** The {@link Sends} effects. Each has the same content as the receiver's event. */
   private static final ImmutableSet<String> SENDS = ImmutableSet.of("Multicast", "AnnounceEpoch");
 
-  /** The machines that exchange messages through the engine. A controller's parts do not. */
+  /** The machines that exchange messages directly through the engine. */
   private static final ImmutableSet<String> MACHINES =
       ImmutableSet.of("Controller", "Cib", "Fencing", "Attributes");
 

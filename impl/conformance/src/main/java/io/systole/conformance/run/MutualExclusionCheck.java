@@ -12,9 +12,10 @@ import java.util.Map;
 /**
  * Promise 1: a resource that may run once never runs on two nodes.
  *
- * <p>A trace has no timestamps, but the transitions of one epoch are sequential. A node that
- * accepts an order has held its resources during all earlier transitions of that epoch. This check
- * needs only the executors' traces. {@link RecoveryCheck} checks the promise between epochs.
+ * <p>A trace has no timestamps, so transition numbers serve as the clock within an epoch. If a node
+ * still holds a resource when it accepts an order of transition 5, it has held the resource from
+ * its start through transition 4. This check needs only the executors' traces. {@link
+ * RecoveryCheck} checks the promise between epochs.
  */
 final class MutualExclusionCheck implements Check {
   private static final int PROMISE = 1;

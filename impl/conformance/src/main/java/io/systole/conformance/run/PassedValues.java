@@ -3,8 +3,8 @@ package io.systole.conformance.run;
 import io.systole.protocol.executor.OperationOrder;
 
 /**
- * Checks that a step forwards the values of its event unchanged. It covers the values that no
- * specification of a step covers: the content of a change, an order, and an agent's result.
+ * Checks that a step copies values from its event to its effects unchanged. This covers the values
+ * that the specifications leave out: the content of a change, an order, and an agent's result.
  */
 final class PassedValues implements Check {
   private final Findings findings;
@@ -45,8 +45,8 @@ final class PassedValues implements Check {
   }
 
   /**
-   * Compares an order with the agent call that it causes. Parameters are left out, because the call
-   * may use the older ones with which the resource was started.
+   * Compares an order with the agent call that the order causes. Ignores parameters, because the
+   * call may use the older parameters with which the resource was started.
    */
   private void ran(TraceLine line, TraceValue call) {
     TraceValue order = line.args().at("order");

@@ -8,11 +8,11 @@ import java.util.Map;
 
 /**
  * Promise 1 across epochs and for promoted instances: a DC starts or promotes a resource only after
- * the previous holder has given it up or was fenced.
+ * the previous holder has released the resource or was fenced.
  *
- * <p>The executors' traces show which agents have run. But they may end early, so they can't prove
- * that no stop followed. The DC's trace can, because it has all orders of its epochs and all
- * fencings in one sequence. So each controller's trace is replayed on a {@link KnownHolders}.
+ * <p>An executor's trace shows each start, but may end early and so lack a later stop. The DC's
+ * trace has all orders of its epochs and all fencings in one sequence, so it can prove that no stop
+ * followed. Each controller's trace is therefore replayed on a {@link KnownHolders}.
  */
 final class RecoveryCheck implements Check {
   private static final ImmutableSet<String> ACTIONS =

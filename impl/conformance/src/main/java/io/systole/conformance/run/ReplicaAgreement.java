@@ -21,7 +21,7 @@ final class ReplicaAgreement implements Check {
 
   private final Findings findings;
 
-  /** The first copy that any replica had of each CIB version, by a description of the version. */
+  /** The first CIB seen of each version, by a key such as "CIB 0.5.1 in epoch ...". */
   private final Map<String, Copy> copies = new HashMap<>();
 
   /** The oldest configuration of each term. */
@@ -30,7 +30,7 @@ final class ReplicaAgreement implements Check {
   /** The newest configuration that was acknowledged in each term. */
   private final NavigableMap<Epoch, Copy> acknowledged = new TreeMap<>();
 
-  /** The rounds that have set a configuration aside. Promise 3 allows losing its changes. */
+  /** The rounds that set a configuration aside, so that promise 3 allows lost changes. */
   private final NavigableSet<Epoch> conflicts = new TreeSet<>();
 
   private record Copy(TracePosition place, String node, CibVersion version, String digest) {}

@@ -130,8 +130,8 @@ final class RoleHandovers implements Check {
     if (line.action().equals("SynchroniseOrdered")) {
       ledger.received(line, round(line, args), Weight.CHECKED);
     } else if (change.at("epoch").isThere()) {
-      // Only the DC's changes have an epoch. Skip the last edit: the CIB manager may have added it
-      // as its signature.
+      // Only the DC's changes have an epoch. Skip the last edit, because the CIB manager may have
+      // appended that edit itself to sign the change.
       List<TraceValue> edits = change.at("edits").items();
       edits.stream()
           .limit(Math.max(1, edits.size() - 1))
@@ -165,8 +165,8 @@ final class RoleHandovers implements Check {
     }
     for (TraceValue effect : line.effects("ReplyToClient")) {
       TraceValue record = effect.at("record");
-      // Record only the answers of the DC's own fencer. A peer's fencer also answers when the DC
-      // asks for its own fencing.
+      // Record an answer only on the node of the requesting DC. A peer's fencer also answers if the
+      // DC has asked to be fenced itself.
       if (record.at("client").is("controller")
           && record.at("asOf", "coordinator").is(line.node())) {
         ledger.sent(line, fenced(line, "answer", record));
@@ -186,7 +186,7 @@ final class RoleHandovers implements Check {
     Set<TraceValue> heldBack = changes.isEmpty() ? Set.of() : heldBack(line);
     for (TraceValue change : changes) {
       Fact fact = attribute(line, change.at("key"), change.at("text"));
-      // A deletion may never arrive: the controller may have subscribed only afterwards.
+      // The controller may miss the deletion of an attribute by subscribing later.
       if (heldBack.contains(change.at("key")) || !change.at("text").isThere()) {
         ledger.perhapsSent(line, fact);
       } else {
@@ -225,8 +225,8 @@ final class RoleHandovers implements Check {
   }
 
   /**
-   * A fencing request. Target and action are part of its subject, because the fencer may decline
-   * some of an epoch's requests.
+   * A fencing request, identified by epoch, target and action. The epoch alone is not enough,
+   * because the fencer may decline some of an epoch's requests.
    */
   private static Fact request(TraceValue epoch, TraceValue fence) {
     return new Subject(
@@ -267,7 +267,6 @@ final class RoleHandovers implements Check {
         .is(end.only("target", "action", "succeeded"));
   }
 
-  /** Converts a fencing's target and action to the controller's format, and adds one field. */
   private static TraceValue aim(TraceValue aim, String name, Object value) {
     return TraceValue.of(
         "target",
@@ -278,7 +277,7 @@ final class RoleHandovers implements Check {
         value);
   }
 
-  /** Ignores secret values: the map of all attributes hides them, but a single change does not. */
+  /** An attribute. A secret value is omitted: only some of the compared events hide it. */
   private static Fact attribute(TraceLine line, TraceValue key, TraceValue text) {
     boolean secret = SecretNames.isSecret(key.at("name").text());
     return new Subject(line.node(), "Attributes", "attribute", key.only("node", "name").toString())

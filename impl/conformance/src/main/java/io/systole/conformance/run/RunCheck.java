@@ -50,7 +50,7 @@ public final class RunCheck {
     return findings.byFile();
   }
 
-  /** Drops the end of an example trace of the suite: those steps are taken from other runs. */
+  /** Drops the last steps of an example trace in the suite, which come from other runs. */
   private static List<String> ofRun(List<String> lines) throws JsonException {
     if (lines.isEmpty()) {
       return lines;

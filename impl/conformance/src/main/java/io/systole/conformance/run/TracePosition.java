@@ -6,7 +6,7 @@ package io.systole.conformance.run;
  * @param line the line number, counted from 1
  */
 record TracePosition(String file, long line) {
-  /** Names this line for a problem reported at {@code other}, with the file if it differs. */
+  /** Returns "line 7", or "line 7 of FILE" if {@code other} is in a different file. */
   String from(TracePosition other) {
     return "line " + line + (file.equals(other.file) ? "" : " of " + file);
   }

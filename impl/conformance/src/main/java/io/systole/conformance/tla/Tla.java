@@ -90,7 +90,6 @@ public sealed interface Tla extends Comparable<Tla> {
       return value;
     }
 
-    /** A copy of this record with the field set to the value. */
     public Function with(String name, Tla value) {
       TreeMap<Tla, Tla> changed = new TreeMap<>(pairs);
       changed.put(new Text(name), value);

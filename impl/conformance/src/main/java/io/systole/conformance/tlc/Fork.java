@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A separate JVM, with its own temporary folder, for one run of TLC. Runs can share neither: TLC
- * keeps static state, names its state folders by the current second, and unpacks its standard
- * modules into the temporary folder.
+ * A separate JVM, with its own temporary folder, for one run of TLC. Runs can't share a JVM,
+ * because TLC keeps static state. Runs can't share a folder, because TLC names its state folders by
+ * the current second, and unpacks its standard modules there.
  */
 final class Fork implements AutoCloseable {
 
@@ -85,7 +85,7 @@ final class Fork implements AutoCloseable {
     return new Fork(temporary, process);
   }
 
-  /** A placeholder in a run's arguments, which is replaced by the run's temporary folder. */
+  /** In the arguments for TLC, this text is replaced by the path of the temporary folder. */
   static final String METADIR = "@folder@";
 
   Process process() {
@@ -100,7 +100,6 @@ final class Fork implements AutoCloseable {
     return Files.readString(folder.resolve("stderr"));
   }
 
-  /** Kills the process if it still runs, and deletes its temporary folder. */
   @Override
   public void close() throws IOException {
     process.destroyForcibly();

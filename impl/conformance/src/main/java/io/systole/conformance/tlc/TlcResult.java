@@ -59,7 +59,6 @@ public record TlcResult(
         output);
   }
 
-  /** Returns a group of the pattern from the last matching line, or empty if no line matches. */
   private static String last(ImmutableList<String> output, Pattern pattern, int group) {
     String found = "";
     for (String line : output) {
@@ -75,7 +74,6 @@ public record TlcResult(
     return text.isEmpty() ? 0 : Long.parseLong(text.replace(",", ""));
   }
 
-  /** The last lines of TLC's output, for an error message. */
   public String tail() {
     return String.join("\n", output.subList(Math.max(0, output.size() - SHOWN), output.size()));
   }

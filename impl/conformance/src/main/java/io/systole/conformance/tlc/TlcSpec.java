@@ -227,7 +227,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return new Label(parts[1], ImmutableSortedMap.copyOfSorted(arguments));
   }
 
-  /** Parses a line of edges. Its state numbers fit the graph: both count in order of discovery. */
+  /** Parses a line of edges. The worker and the graph give each state the same number. */
   private static List<StateGraph.Edge> edges(String[] parts, List<Label> labels) {
     List<StateGraph.Edge> edges = new ArrayList<>();
     for (int i = 2; i < parts.length; i += 2) {

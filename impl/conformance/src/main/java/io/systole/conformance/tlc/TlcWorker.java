@@ -145,7 +145,6 @@ final class TlcWorker {
     }
   }
 
-  /** Returns the next states. If the action is undefined, it reports the action's label first. */
   private StateVec next(Action action, int label, TLCState state) {
     try {
       return tool.getNextStates(action, state);

@@ -48,8 +48,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Builds the events that need both the CIB and the facts of other machines. It passes the readers
- * and writers of {@code protocol.status} only the facts that they need.
+ * Builds the events that need both the CIB and the facts of other machines. The readers and writers
+ * of {@code protocol.status} receive only single facts, not the states of those machines.
  */
 public final class CibFacts {
   private final Facts facts;
@@ -201,7 +201,6 @@ public final class CibFacts {
         .facts(facts.self(), state.transition().run().map(TransitionRun::graph));
   }
 
-  /** The CIB for the scheduler. */
   public Element schedulerInput() {
     LedgerState ledger = state.ledger();
     boolean quorate = facts.dcRound().quorate();
@@ -253,7 +252,7 @@ public final class CibFacts {
         task.key().filter(key -> state.ledger().underWay(key).isPresent()));
   }
 
-  /** The action of the running plan that waits for an order of this or an earlier plan. */
+  /** The action of the running plan that waits for the result of the order with this key. */
   public Optional<GraphAction> awaiting(TransitionKey key) {
     boolean own =
         key.coordinator().equals(facts.machines().constants().uuid())
@@ -268,7 +267,7 @@ public final class CibFacts {
         .flatMap(run -> action.filter(run::isStarted).flatMap(run.graph()::action));
   }
 
-  /** The action of a fencing task, if the task belongs to the running plan. */
+  /** The running plan's action for this fencing; empty if the fencing is of an earlier plan. */
   public Optional<PlannedAction> actionOf(FencingTask task) {
     return state
         .transition()
@@ -300,8 +299,8 @@ public final class CibFacts {
   }
 
   /**
-   * The limits for admitting orders. They also record whether the CIB still shows a missing
-   * controller as online, because the scheduler trusts the history of that controller's node.
+   * The limits for admitting orders. They include whether the CIB still shows a missing controller
+   * as online, because the scheduler then trusts a history that may be incomplete.
    */
   public ActionLimits limits() {
     return status
@@ -325,8 +324,8 @@ public final class CibFacts {
    */
   public OrdersEvent.OrderRecorded orderRecorded(LedgerEntry intent) {
     DcRound round = facts.dcRound();
-    // Have a migration confirmed only if all members can do so. A member of an earlier release
-    // can't; it is recognised by not having reported its operation limit.
+    // The other members confirm a migration's order only if all of them support that. A member of
+    // an earlier release does not, and is recognised by the lack of a reported operation limit.
     boolean witnessed =
         intent.call().is(Task.MIGRATE_TO)
             && status.capacity().reported().keySet().containsAll(round.members());

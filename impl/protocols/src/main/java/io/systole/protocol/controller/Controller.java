@@ -7,9 +7,9 @@ import io.systole.kernel.Step;
 import java.util.Optional;
 
 /**
- * The controller of a node. It passes each event to the machines concerned, and each effect of a
- * machine to the next machine or to the shell. It decides only the sequence and the conditions of
- * the {@link Observations} after each event.
+ * The controller of a node. Passes each event to the machines concerned, and each effect of a
+ * machine to the next machine or to the shell. The controller itself decides only which {@link
+ * Observations} follow an event, and in which sequence.
  */
 public final class Controller
     implements ComposedMachine<ControllerState, ControllerEvent, ControllerEffect> {

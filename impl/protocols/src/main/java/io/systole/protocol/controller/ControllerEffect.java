@@ -130,7 +130,6 @@ public sealed interface ControllerEffect {
   record UpdateAttribute(NodeName node, String name, Optional<String> value)
       implements ControllerEffect {}
 
-  /** Forget all attributes of a node. */
   record PurgeAttributes(NodeName node) implements ControllerEffect {}
 
   /**

@@ -93,7 +93,7 @@ public sealed interface ControllerEvent {
   record VotesNotStored() implements ControllerEvent {}
 
   /**
-   * The set of changes that wait for a fencing has changed.
+   * The list of configuration changes that wait for a fencing is different now.
    *
    * @param cib the configuration after the waiting changes; empty if no change waits
    */
@@ -131,16 +131,13 @@ public sealed interface ControllerEvent {
    */
   record Executed(TransitionKey key, int rc, Element result) implements OfExecutor {}
 
-  /** The executor has refused an order. */
   record ExecuteRefused(TransitionKey key, String reason) implements OfExecutor {}
 
   /** The executor has not run the order: it accepts no new orders from that transition any more. */
   record OrderOutdated(TransitionKey key) implements OfExecutor {}
 
-  /** The executor has cancelled the recurring operation that the order names. */
   record OperationCancelled(TransitionKey key) implements OfExecutor {}
 
-  /** The executor has forgotten the resource that the order names. */
   record ResourceForgotten(TransitionKey key, String resource) implements OfExecutor {}
 
   /**
@@ -174,10 +171,11 @@ public sealed interface ControllerEvent {
   /**
    * This node's fencer has received the result of a fencing, whoever requested it.
    *
-   * @param asOf the greatest epoch that the originator had seen at the request, if known
+   * @param asOf the greatest epoch that the requesting node knew at the time of the request, if
+   *     known
    * @param own whether this controller requested the fencing, so that {@link FenceEnded} follows
-   * @param ofThisBoot whether the fencing names this node's current boot. Empty if the target is
-   *     another node, or if no boot is named
+   * @param ofThisBoot whether the fencing was aimed at this node since its last boot. Empty if the
+   *     target is another node, or if the fencing does not identify a boot
    */
   record FencingHeard(
       NodeName target,
@@ -188,7 +186,7 @@ public sealed interface ControllerEvent {
       @OmittedIfEmpty Optional<Boolean> ofThisBoot)
       implements OfFencer {
 
-    /** A fencing that names no boot of this node. */
+    /** Creates the event with an empty {@code ofThisBoot}. */
     public FencingHeard(
         NodeName target, String action, boolean succeeded, Optional<Epoch> asOf, boolean own) {
       this(target, action, succeeded, asOf, own, Optional.empty());

@@ -44,7 +44,7 @@ public sealed interface ControllerMessage {
   record OperationOrdered(Epoch epoch, NodeName to, TransitionKey key, Element operation)
       implements ControllerMessage {}
 
-  /** The DC's request that {@code witness} confirm an order, or the witness's confirmation. */
+  /** The DC asks the member {@code witness} to confirm an order, or that member confirms. */
   record OrderWitnessed(NodeName witness, OperationOrdered order) implements ControllerMessage {}
 
   /**

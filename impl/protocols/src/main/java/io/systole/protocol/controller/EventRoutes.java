@@ -106,7 +106,7 @@ final class EventRoutes {
       case CIB -> {
         to.proposals.sendWith(facts -> new ProposalsEvent.CibLost(facts.seen()));
         to.join.send(new JoinEvent.CibLost());
-        // If the round waits for the replicas, it fails. In any other stage the event is refused.
+        // Fail a round that waits for the replicas. The join ignores this in other stages.
         to.join.sendIfAny(facts -> facts.round().map(JoinEvent.SynchroniseFailed::new));
       }
       case SCHEDULER -> to.planner.send(new PlannerEvent.SchedulerLost());

@@ -52,12 +52,10 @@ record Facts(Machines machines, ControllerState state) {
     return state.join().round().filter(round -> round.stage() == stage).map(JoinRound::epoch);
   }
 
-  /** The nodes of the view; none before the first view. */
   ImmutableSortedSet<NodeName> reachable() {
     return view().map(View::nodes).orElse(ImmutableSortedSet.of());
   }
 
-  /** The members of the view; none before the first view. */
   ImmutableSortedSet<NodeName> members() {
     return view().map(View::members).orElse(ImmutableSortedSet.of());
   }
@@ -121,7 +119,6 @@ record Facts(Machines machines, ControllerState state) {
         state.join().held().map(HeldCib::replicas));
   }
 
-  /** The planner's event for the end of an operation. */
   PlannerEvent result(String label, Optional<TransitionKey> key, Ending ending) {
     Optional<TransitionKey> known = key.filter(one -> state.ledger().underWay(one).isPresent());
     return new PlannerEvent.ResultSeen(

@@ -71,7 +71,6 @@ final class NodeRoutes {
     }
   }
 
-  /** The view of a controller that is in no group. */
   private static View alone(Facts facts) {
     return new View(
         new ViewId(0, facts.self()),
@@ -110,8 +109,8 @@ final class NodeRoutes {
       case NodesEffect.RetryPlan(String reason) ->
           to.planner.send(new PlannerEvent.RetryDue(reason));
       case NodesEffect.EndFencing(NodeName target, FencingTask task, boolean succeeded) -> {
-        // If an earlier DC has requested a remote node's fencing, the node's claims remain although
-        // the action succeeds. Plan again then.
+        // If an earlier DC requested the fencing of a remote node, the fencing succeeds but the
+        // node keeps its claims. A new plan is then needed.
         if (succeeded && task.fences() && to.state().ledger().hasClaimsOn(target)) {
           OrderRoutes.ofLedger(to, new LedgerEffect.ReportOpenClaim());
         }
@@ -133,8 +132,8 @@ final class NodeRoutes {
   }
 
   /**
-   * Records a fencing. The status gets it first and ends the node's ledger entries. Ending an entry
-   * can create a claim, and the ledger's event then ends that claim too.
+   * Sends a fencing to the status machine, which ends the node's ledger entries. Ending an entry
+   * can create a claim, so the event that ends the node's claims is sent second.
    */
   private static void recordFencing(Router to, NodesEffect.Recording change, NodeName node) {
     to.status.sendWith(facts -> new StatusEvent.PeerChanged(change, facts.cib().ids()));

@@ -19,8 +19,8 @@ import io.systole.protocol.status.LossReader;
 import java.util.Optional;
 
 /**
- * After each event, shows each machine the new state of the other machines. All consequences of a
- * step are processed before the next step reads the state.
+ * After each event, passes each machine the new state of the other machines, in ten steps. Each
+ * step reads the state only after all effects of the previous step have been routed.
  *
  * <p>No specification defines the sequence of the steps or their conditions. {@code RoutesTest}
  * checks the sequence.
@@ -47,8 +47,8 @@ final class Observations {
     // 5. If attributes change so often that no plan could start (the DC is starved), ask the
     // scheduler now. Step 6 would make the DC wait for yet another write of the attributes.
     ask(to, /* early= */ true);
-    // 6. Copy the attributes into the CIB. Steps 6 and 7 wait until the CIB has all earlier edits,
-    // so only one of them writes. The attributes go first, because plans depend on them.
+    // 6. Copy the attributes into the CIB. Steps 6 and 7 each write only if no earlier edit is
+    // pending, so at most one step writes. Attributes go first, because plans depend on them.
     to.status.sendIfAny(facts -> facts.cib().attributesDue());
     // 7. Record the faults of nodes that take no orders.
     to.nodes.sendIfAny(facts -> facts.cib().faultsObserved());
@@ -69,14 +69,15 @@ final class Observations {
   }
 
   /**
-   * Passes on an early fencing's result once the plan has sent its first orders. Passed on sooner,
-   * it would cause a new plan, which would withdraw those orders.
+   * Passes on the result of an early fencing once the plan has sent its first orders. An earlier
+   * result would cause a new plan, which would withdraw those orders.
    */
   private static void ofEarlyFencing(Router to, ControllerState before, ControllerState now) {
     if (now.nodes().early().target().isEmpty()) {
       return;
     }
-    // Admit orders, unless this event has sent some: the fencing's result waits for no more.
+    // Admit orders only if none were admitted before, so that the fencing's result waits for just
+    // one batch.
     if (before.ledger().writes().unsent().isEmpty()) {
       dispatch(to);
     }
@@ -91,7 +92,10 @@ final class Observations {
         : planner.rests(state.readiness());
   }
 
-  /** Shows the machines the round. The election comes last: a new epoch may be opened before. */
+  /**
+   * Passes the round's state to the machines. The election comes last, because the other machines
+   * may open a new epoch.
+   */
   private static void ofRound(Router to) {
     to.nodes.sendIfAny(Observations::termEnded);
     to.nodes.sendWith(facts ->
@@ -172,7 +176,6 @@ final class Observations {
                     run.started(), facts.state().ledger().writes().underWay())));
   }
 
-  /** Lets the ledger admit the waiting orders that fit within the limits. */
   static void dispatch(Router to) {
     to.ledger.sendIfAny(facts ->
         facts

@@ -82,8 +82,8 @@ final class PlanRoutes {
   private static void openLedger(Router to) {
     to.status.sendWith(facts -> new StatusEvent.LedgerWanted(facts.dcRound().members()));
     to.ledger.sendWith(facts -> facts.cib().claims().inheritance(allowed(facts)));
-    // Confirm fencings before inherited entries end. Otherwise a fencing would end the claim of a
-    // migration that has reached the node only afterwards.
+    // Apply a returned node's fencing before inherited entries end. Ending a migration can create a
+    // claim on that node, and the older fencing must not end this claim.
     to.then(facts ->
         facts.cib().claims().returned(facts.state().nodes().tracker().fencings()).stream()
             .filter(facts.state().ledger()::hasClaimsOn)

@@ -97,7 +97,7 @@ final class Router {
         new Port<>(machines.proposals(), state.proposals(), each(StatusRoutes::ofProposals));
   }
 
-  /** The access to one machine. Only the port changes the machine's state. */
+  /** Holds the state of one machine, and delivers the machine's events. */
   final class Port<S, E, F> {
 
     private final Machine<S, E, F> machine;
@@ -132,7 +132,6 @@ final class Router {
     }
   }
 
-  /** Runs the queue, beginning with this entry, until it is empty. */
   void run(Runnable first) {
     for (Runnable entry = first; entry != null; entry = queue.poll()) {
       entry.run();
@@ -154,7 +153,6 @@ final class Router {
     emit(new ControllerEffect.Multicast(message));
   }
 
-  /** Starts a timer with the duration that the cluster options give. */
   void start(Timer timer) {
     start(timer, TimerDurations.of(timer.kind(), status.state.options()));
   }
@@ -198,7 +196,7 @@ final class Router {
     return effects.build();
   }
 
-  /** The first refusal of a machine in this step. It explains a step without consequences. */
+  /** The first refusal by any machine; reported if the controller's step changes nothing. */
   Optional<Refusal> firstRefusal() {
     return refusal;
   }

@@ -29,7 +29,7 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     FENCING,
     /** How long the DC waits for a result before it asks the executor; the subject is the key. */
     OPERATION,
-    /** How long an operation runs before it is shown as pending; the subject is its key. */
+    /** How long an operation runs before it is shown as pending. Subject: the order's key. */
     PENDING_ENTRY,
     /** How long the DC waits for further events before it asks the scheduler. */
     TRANSITION_DELAY,
@@ -40,8 +40,8 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     /** How long the DC waits after a failed fencing before it tries again. */
     FENCING_RETRY,
     /**
-     * How long a leaving node waits for its vote handover. On other nodes, the pause before a
-     * failed write of the votes is repeated.
+     * How long a leaving node waits for the handover of its votes. A staying node uses this timer
+     * as the pause before retrying a failed write of the votes.
      */
     HANDOVER,
     /** How long refused edits wait before they are proposed again. */
@@ -60,7 +60,7 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     SYNCHRONISATION,
     /** How long an election waits for a member's vote. */
     SILENCE,
-    /** How long votes may still arrive after {@code SILENCE}, before the member is fenced. */
+    /** The extra wait for votes after {@code SILENCE}, before a silent member is fenced. */
     LAST_CALL,
     /** How long configuration changes wait for a failed disk that the term needs. */
     DISK_GRACE,

@@ -22,7 +22,10 @@ final class TimerDurations {
   /** The wait for the replicas in a round. It allows for two writes to a slow disk. */
   private static final Duration SYNCHRONISATION_LIMIT = Duration.ofSeconds(90);
 
-  /** The minimum wait for a silent controller: by default, a hung process is replaced sooner. */
+  /**
+   * The minimum wait for a silent controller. With default settings, a hung controller is restarted
+   * within this time.
+   */
   private static final Duration LEAST_ANSWER_LIMIT = Duration.ofSeconds(45);
 
   /** The shortest time after which an executor is asked about an operation. */
@@ -34,7 +37,6 @@ final class TimerDurations {
   private static final Duration LAST_CALL = Duration.ofSeconds(5);
   private static final Duration DISK_GRACE = Duration.ofSeconds(20);
 
-  /** How often consecutive failures may double the pause before a retry. */
   private static final int MAX_DOUBLINGS = 10;
 
   private TimerDurations() {}
@@ -69,7 +71,7 @@ final class TimerDurations {
     };
   }
 
-  /** The time for a daemon to answer. It grows with a {@code start-timeout} above the default. */
+  /** How long a daemon may take to answer: a sixth of {@code start-timeout}, at least 10 s. */
   static Duration forDaemon(Duration startTimeout) {
     return Comparators.max(DAEMON_LIMIT, startTimeout.dividedBy(6));
   }
@@ -79,7 +81,6 @@ final class TimerDurations {
     return Comparators.max(timeout.plus(clusterDelay), LEAST_DEADLINE);
   }
 
-  /** The wait for a silent controller: {@code controller-return-timeout}, with a lower bound. */
   private static Duration forAnswer(OptionValues options) {
     return Comparators.max(
         options.duration(ClusterOption.CONTROLLER_RETURN_TIMEOUT), LEAST_ANSWER_LIMIT);

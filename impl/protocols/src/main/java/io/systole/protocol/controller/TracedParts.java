@@ -17,7 +17,8 @@ record TracedParts(ComposedMachine.Parts parts) implements Router.Delivery {
     Step<S, F> step = machine.step(pre, event);
     boolean always =
         machine instanceof Election || machine instanceof Join || machine instanceof Transition;
-    // Ledger and Nodes step after each event. Omit their idle steps, which would double a trace.
+    // Ledger and Nodes run after each event. Omit their steps that do nothing, which would double
+    // the size of a trace.
     boolean ifActive = machine instanceof Ledger || machine instanceof Nodes;
     if (!parts.equals(ComposedMachine.Parts.UNHEARD)
         && (always || (ifActive && (!step.effects().isEmpty() || !step.state().equals(pre))))) {

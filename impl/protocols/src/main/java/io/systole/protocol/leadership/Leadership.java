@@ -63,7 +63,7 @@ public final class Leadership
         }
       }
       case LeadershipEvent.RoundObserved round -> review(draft, round);
-      // Repeat the round without a term: waiting changes get an answer, and new ones are refused.
+      // A new round has no term, so waiting changes get an answer, and new changes are refused.
       case LeadershipEvent.DiskGracePassed(Epoch round, RoundFacts roundFacts) -> {
         if (lacksDisks(state, roundFacts)) {
           draft.emit(new LeadershipEffect.RepeatRound(round));
@@ -146,8 +146,8 @@ public final class Leadership
     }
     TermDecision decided = state.decided().orElseThrow().decision();
     TermDecision now = decision(state, round.roundFacts());
-    // If there is still no term, repeat only a round that all members have completed. A member that
-    // drops out of each round would otherwise cause endless rounds.
+    // Without a term, repeat the round only if all members have completed it. Otherwise a member
+    // that drops out of each round would cause endless rounds.
     boolean outdated =
         now.leads()
             ? !decided.leads() || !now.basis().equals(decided.basis())
@@ -175,8 +175,9 @@ public final class Leadership
   }
 
   /**
-   * Lets a node leave. While any node stays, only one leaves per round, because votes move only in
-   * a round of a bare majority. Each departure causes a new plan, which lets the next one leave.
+   * Allows a node to leave. If some nodes stay, only one node may leave per round, because votes
+   * move only in a round whose members are a bare majority. Each departure causes a new plan, which
+   * allows the next node to leave.
    */
   private void letGo(
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.ShutdownPlanned planned) {

@@ -18,7 +18,7 @@ public sealed interface LeadershipEffect {
   /** Replace a complete round by a new one. */
   record RepeatRound(Epoch round) implements LeadershipEffect {}
 
-  /** Ask for a new round, because the list of the cluster's nodes has changed since this one. */
+  /** Ask for a new round, because the cluster's list of nodes has changed. */
   record RefuseRound() implements LeadershipEffect {}
 
   /** Call an election, which finds silent members and leads to a new round. */

@@ -82,7 +82,7 @@ public sealed interface LeadershipEvent {
   /** A member has requested to join, or has moved votes. Older versions send no report. */
   record ReportReceived(NodeName sender, Optional<VoteReport> report) implements LeadershipEvent {}
 
-  /** In a quorate view, this node and the other members have the CIB of a round. */
+  /** The DC has acknowledged the join in a quorate view: all members have the round's CIB. */
   record Acknowledged(Epoch round, ImmutableSortedSet<NodeName> members, Optional<Keepers> keepers)
       implements LeadershipEvent {}
 
@@ -90,7 +90,7 @@ public sealed interface LeadershipEvent {
   record OfferObserved(Optional<Epoch> offer) implements LeadershipEvent {}
 
   /**
-   * The DC lets this node leave.
+   * The DC has allowed this node to leave.
    *
    * @param leaving the nodes that have announced their shutdown
    */

@@ -5,7 +5,7 @@ import io.systole.kernel.Refusal;
 /** Why {@link Leadership} did not act on an event. */
 public enum LeadershipRefusal implements Refusal {
   SAME_NODES,
-  /** The node is a member, or does not belong to the cluster. */
+  /** The node that was confirmed off is a member, or does not belong to the cluster. */
   NOT_ABSENT,
   /** The timer has fired after the round had stopped waiting for the replicas. */
   TIMER_OVER,

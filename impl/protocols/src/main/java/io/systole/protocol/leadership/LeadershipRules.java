@@ -41,7 +41,6 @@ final class LeadershipRules {
     this.facts = new PartitionFacts(nodes, state, roundFacts);
   }
 
-  /** Decides whether the round begins a term, once the members have requested to join. */
   TermDecision decision() {
     Optional<TermDecision> decision = byVotes().or(this::byNodes);
     if (decision.isEmpty()) {
@@ -77,7 +76,7 @@ final class LeadershipRules {
         || state.ledger().known().anyAway(rules.all());
   }
 
-  /** Decides by counting nodes. A node without a controller still counts, unless it is down. */
+  /** Decides on the term by counting nodes, including running nodes without a controller. */
   private Optional<TermDecision> byNodes() {
     Optional<TermDecision> majority = byReplicas();
     if (roundFacts.present().isEmpty()
@@ -124,8 +123,8 @@ final class LeadershipRules {
   }
 
   /**
-   * Whether the node's replica is gone. A missing controller is not proof enough, so a round must
-   * also have failed in the current view of the replicas.
+   * Whether the node's replica is gone. The replica may outlive a missing controller, so a
+   * synchronisation must also have failed in the current view of the replicas.
    */
   private boolean hasGivenUp(NodeName node) {
     RoundFacts.Peers peers = roundFacts.peers();

@@ -56,14 +56,14 @@ public record LeadershipState(
     return decided.flatMap(last -> last.decision().obstacle());
   }
 
-  /** Whether a fencing, a confirmation or an option can still change this round's term decision. */
+  /** Whether the round's decision on a term can still change, for example by a fencing. */
   public boolean isProvisional(Epoch round) {
     return decided
         .filter(last -> last.round().equals(round) && last.decision().isProvisional())
         .isPresent();
   }
 
-  /** The replicas that count in the last round's term, if votes have decided that term. */
+  /** The replicas that store changes in the last round's term, if votes decided that term. */
   public Optional<Keepers> keepers(Set<NodeName> members) {
     return decided
         .filter(_ -> ledger.hasReportsOf(members))

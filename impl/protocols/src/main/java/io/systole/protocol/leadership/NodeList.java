@@ -13,8 +13,8 @@ import java.util.TreeMap;
  *
  * @param nodes the nodes with their ids
  * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
- * @param watchdogResetTime this node's reset time. It grows with the engine's timeouts, and so with
- *     the number of nodes
+ * @param watchdogResetTime how long peers have to wait for this node's watchdog. The time grows
+ *     with the engine's timeouts, and so with the number of nodes
  */
 public record NodeList(
     ImmutableSortedMap<NodeName, String> nodes,
@@ -31,14 +31,14 @@ public record NodeList(
   }
 
   /**
-   * Merges a newly read list. An added node counts only once it is present: until then it has no
-   * configuration, and its consent is not needed. A removed node counts while it is present.
+   * Merges a newly read list. An added node is included only once it is {@code present}: until then
+   * it has no configuration, so no term needs it. A removed node stays while it is present.
    */
   NodeList updated(NodeList read, Set<NodeName> present) {
     TreeMap<NodeName, String> next = new TreeMap<>(nodes);
     next.keySet().removeIf(node -> !read.nodes.containsKey(node) && !present.contains(node));
     Maps.filterKeys(read.nodes, present::contains).forEach(next::putIfAbsent);
-    // Keep the longer reset time: a lease that was granted under it may still be valid.
+    // Keep the longer reset time: a watchdog lease based on that time may still be valid.
     return new NodeList(
         ImmutableSortedMap.copyOfSorted(next),
         read.minorityQuorum,

@@ -20,7 +20,6 @@ record Obstacles(NodeName self, NodeName holder, RoundFacts roundFacts, Set<Node
 
   private static final String REFUSED = "the configuration can't be changed ";
 
-  /** The obstacle of a partition that has no basis for a term. */
   TermObstacle of(PartitionFacts facts) {
     Part part = facts.part();
     if (part.awaitsFencing()) {
@@ -36,7 +35,7 @@ record Obstacles(NodeName self, NodeName holder, RoundFacts roundFacts, Set<Node
         running ? Awaits.CONSENT : Awaits.NOTHING);
   }
 
-  /** The obstacle of a round whose term needs the failed disk of one of {@code nodes}. */
+  /** Explains that no term can begin, because the disks of {@code nodes} have failed. */
   static TermObstacle ofDisks(Set<NodeName> nodes) {
     return new TermObstacle(
         REFUSED

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A partition: the members of a round without a majority, and their basis for beginning a term.
+ * The members of a round without a majority, and the facts that may still allow them a term.
  *
  * <p>Spec: {@code SurvivorsNode}. See docs/adr/0055.
  *
- * @param last the survivors of the newest term that these nodes have stored
+ * @param last the nodes and the basis of the newest stored term, if that term had no majority
  */
 public record Part(
     ImmutableSortedSet<NodeName> nodes, ImmutableSet<Fact> facts, Optional<Survivors> last) {
@@ -78,8 +78,8 @@ public record Part(
   }
 
   /**
-   * Whether the last term had this basis, and all its nodes are in this partition. No later term
-   * can then exist elsewhere: any majority would include one of them.
+   * Whether the last term had this basis, and all nodes of that term are in this partition. No
+   * later term can then exist elsewhere, because any majority would include one of these nodes.
    */
   private boolean continues(Basis basis) {
     return last.filter(term -> term.basis() == basis && nodes.containsAll(term.nodes()))
@@ -87,8 +87,8 @@ public record Part(
   }
 
   /**
-   * Whether this partition is half of the cluster and has fenced the other half. That half can't
-   * have accepted changes without fencing this one.
+   * Whether this partition is half of the cluster and has fenced the other half. The fenced half
+   * can't have accepted changes, because it would first have had to fence this partition.
    */
   private boolean isFencingHalf() {
     return has(Fact.HALF_OF_THE_VOTES)

@@ -55,8 +55,8 @@ final class PartitionFacts {
   }
 
   /**
-   * Whether the partition is a minority that is configured to run. Quorum alone does not show that:
-   * the engines of stopped nodes can supply it, and those nodes may later start on their own.
+   * Whether the partition is a minority that is configured to run. Having quorum is not enough: the
+   * engines of stopped nodes may supply the quorum, and those nodes may later start on their own.
    */
   private boolean isMinority() {
     return rules.holdTheirOwn(votes, roundFacts.present())

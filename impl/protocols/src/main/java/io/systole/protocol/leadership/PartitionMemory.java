@@ -32,7 +32,7 @@ public record PartitionMemory(
   /**
    * The memory in a new view.
    *
-   * @param arrival whether a node has arrived. It may have met a node that was confirmed off
+   * @param arrival whether a node has arrived, which may have met a node that was confirmed off
    */
   public PartitionMemory seeing(Set<NodeName> reachable, boolean arrival) {
     return new PartitionMemory(

@@ -33,15 +33,13 @@ public record TermDecision(Optional<Keepers> keepers, Optional<TermObstacle> obs
     return keepers.flatMap(Keepers::basis);
   }
 
-  /** Whether neither decision begins a term, and their obstacles await different events. */
+  /** Whether both decisions refuse a term, but wait for different things, such as a fencing. */
   boolean holdsOtherChangesThan(TermDecision other) {
     return obstacle.isPresent()
         && other.obstacle.filter(known -> known.awaits() != obstacle.get().awaits()).isPresent();
   }
 
-  /**
-   * Whether a fencing, a confirmation or an option can lead to another decision in the same view.
-   */
+  /** Whether the decision can change within the view, as by a fencing or a changed option. */
   boolean isProvisional() {
     return !leads() || basis().equals(Optional.of(Basis.UNFENCED));
   }

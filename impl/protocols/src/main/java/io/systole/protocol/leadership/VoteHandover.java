@@ -32,7 +32,7 @@ final class VoteHandover {
     return nodes.handsOver() || ledger.known().anyAway(rules.all());
   }
 
-  /** Lists this node's own vote, even if it never moved. Peers then know that it counts votes. */
+  /** Adds an entry for this node's own vote, to show the peers that this node counts votes. */
   void enter(Draft<LeadershipState, LeadershipEffect> draft) {
     VoteState ledger = draft.state().ledger();
     if (takesPart(ledger) || !ledger.known().equals(Votes.NONE)) {
@@ -40,7 +40,7 @@ final class VoteHandover {
     }
   }
 
-  /** Spec: {@code Handover!Received}. */
+  /** Merges a member's report into the known votes. Spec: {@code Handover!Received}. */
   void received(
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.ReportReceived received) {
     VoteState ledger = draft.state().ledger();
@@ -64,13 +64,13 @@ final class VoteHandover {
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.Acknowledged round) {
     LeadershipState state = draft.state();
     Optional<Keepers> keepers = round.keepers();
-    // If all members report votes, an acknowledgement without keepers means there is no term.
+    // If all members count votes, the DC omits the keepers only when no term has begun.
     boolean term = keepers.isPresent() || !state.ledger().hasReportsOf(round.members());
     if (keepers.isPresent() || (term && rules.isMajority(round.members()))) {
       draft.set(state.with(state.part().inStepWith(round.members())));
     }
     boolean allTookPart = term && round.members().containsAll(rules.all());
-    // With two nodes both store each change, even if an older DC names no keepers.
+    // In a cluster of two, both nodes store each change, even if an older DC omits keepers.
     Optional<ImmutableSortedSet<NodeName>> unanimous =
         keepers
             .filter(Keepers::isUnanimous)
@@ -90,13 +90,13 @@ final class VoteHandover {
             : ledger);
   }
 
-  /** Leaves, after a handover if other nodes need the votes. Spec: {@code Handover!Leaves}. */
+  /** Leaves, after handing over votes that other nodes need. Spec: {@code Handover!Leaves}. */
   void leave(Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.LeaveOrdered ordered) {
     VoteState ledger = draft.state().ledger();
     if (ledger.leaving()) {
       return;
     }
-    // Votes move only if all nodes report their votes: an older version ignores a move.
+    // Hand votes over only if all nodes count votes: an older version ignores a handover.
     boolean allCount = ledger.known().entries().keySet().containsAll(rules.all());
     Optional<Votes> after =
         term(ledger, ordered.offer())
@@ -112,8 +112,8 @@ final class VoteHandover {
   }
 
   /**
-   * The nodes that may receive this node's votes. Leaving nodes get none, so that after a full stop
-   * any majority can start again. With two nodes that would gain nothing, so they do get them.
+   * The nodes that may receive this node's votes. Leaving nodes are excluded, so that after a full
+   * stop any majority can start again. A cluster of two would gain nothing, and excludes no node.
    */
   private ImmutableSortedSet<NodeName> rest(
       VoteState ledger, VoteState.Term term, LeadershipEvent.LeaveOrdered ordered) {
@@ -135,7 +135,7 @@ final class VoteHandover {
         .filter(_ -> ledger.storage().kept().isPresent());
   }
 
-  /** Gives votes back to their owners, and stores the votes. Spec: {@code Handover!Returns}. */
+  /** Returns held votes to their owners, and stores changes. Spec: {@code Handover!Returns}. */
   void settle(Draft<LeadershipState, LeadershipEffect> draft, Optional<Epoch> offer) {
     VoteState before = draft.state().ledger();
     VoteState ledger =
@@ -156,7 +156,7 @@ final class VoteHandover {
     }
   }
 
-  /** Spec: {@code Handover!Stored}. */
+  /** Reports this node's moves once they are on disk. Spec: {@code Handover!Stored}. */
   static void stored(Draft<LeadershipState, LeadershipEffect> draft, Votes stored) {
     VoteState ledger =
         draft.state().ledger().knowing(stored).withStorage(Optional.of(stored), false);

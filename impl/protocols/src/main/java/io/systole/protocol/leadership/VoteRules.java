@@ -66,8 +66,8 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * Whether {@code nodes} hold at least half of the votes, so that a fencing can decide. They must
-   * hold their own votes too, or the other nodes may have used one to accept changes alone.
+   * Whether {@code nodes} hold at least half of the votes, enough for a term after a fencing. Their
+   * own votes must be included, or the other nodes may have used such a vote to accept changes.
    */
   public boolean isHalf(Votes votes, Set<NodeName> nodes) {
     return holdTheirOwn(votes, nodes) && 2 * votes.heldBy(nodes, all).size() >= all.size();
@@ -77,7 +77,6 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
     return nodes.stream().allMatch(node -> nodes.contains(votes.holder(node, all)));
   }
 
-  /** Whether these nodes are a majority of the cluster's nodes, regardless of votes. */
   boolean isMajority(Set<NodeName> nodes) {
     return Sets.intersection(all, nodes).size() >= majority();
   }

@@ -33,8 +33,8 @@ public record VoteState(
   /**
    * The state of the votes on stable storage.
    *
-   * @param kept the stored votes; empty if they could not be read. This node may then have given
-   *     away any vote, so it counts no vote until it has met all nodes.
+   * @param kept the stored votes; empty if they could not be read. This node then does not know
+   *     which votes it has given away, and counts none until all nodes have joined one round.
    * @param busy whether a write is under way, or has just failed
    */
   public record Storage(Optional<Votes> kept, boolean busy) {}
@@ -46,7 +46,6 @@ public record VoteState(
    */
   public record Term(Epoch epoch, ImmutableSortedSet<NodeName> keepers, boolean counted) {}
 
-  /** The state of a controller that has just started. */
   static VoteState of(Optional<Votes> stored) {
     return new VoteState(
         stored.orElse(Votes.NONE),

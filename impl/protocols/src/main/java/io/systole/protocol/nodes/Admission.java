@@ -9,9 +9,9 @@ import java.util.Set;
 
 /**
  * Decides which nodes the DC leaves out of a round. If a node joins while it is being fenced, the
- * fencing does not count. But the device still resets the node, so it needs another fencing. To
- * break this cycle, such a node may from then on join only after its fencing has ended. Other nodes
- * join at once, since that is the quickest recovery when a device is broken.
+ * fencing does not count. The device still resets the node, which is then lost and fenced again. To
+ * break this cycle, a node to which this has happened may join only after its fencing has ended.
+ * Other nodes join at once, which is the quickest recovery when a fence device is broken.
  *
  * <p>Spec: {@code NodesNode}, and {@code Admission} for an unbounded number of faults.
  *
@@ -30,10 +30,9 @@ public record Admission(
   static final Admission OPEN =
       new Admission(ImmutableSortedMap.of(), ImmutableSortedSet.of(), ImmutableSortedSet.of());
 
-  /** Why a barred node takes no orders. */
   public static final String REASON = "it joins when its fencing has ended";
 
-  /** Spec: {@code Admission!Requested}. */
+  /** Notes an unanswered request to fence the target. Spec: {@code Admission!Requested}. */
   Admission requested(NodeName target, long epoch) {
     return awaiting(target, SortedCollections.with(requests(target), epoch));
   }
@@ -51,12 +50,12 @@ public record Admission(
     return rest;
   }
 
-  /** Notes that the target joined during its fencing. Spec: {@code Admission!Succeeded}. */
+  /** Notes that the target joined while being fenced. Spec: {@code Admission!Succeeded}. */
   Admission overtakenBy(NodeName target) {
     return withOvertaken(SortedCollections.with(overtaken, target));
   }
 
-  /** Spec: {@code Admission!Opened}. The peers are the other members of the view. */
+  /** Chooses the peers to leave out of a new round. Spec: {@code Admission!Opened}. */
   Admission opened(Set<NodeName> peers) {
     return withBarred(
         SortedCollections.only(

@@ -13,7 +13,6 @@ import java.util.Optional;
 public record FencingContext(
     Optional<View> view, Epoch seen, boolean fencer, FencingPolicy policy) {
 
-  /** Whether this partition may fence at all. */
   boolean mayFence() {
     return view.filter(View::quorate).isPresent() || policy.ignoresQuorum();
   }

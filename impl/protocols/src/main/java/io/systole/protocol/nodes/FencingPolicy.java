@@ -30,7 +30,6 @@ public record FencingPolicy(
         options.number(ClusterOption.FENCING_HOLD_LIMIT));
   }
 
-  /** The request for a fencing that no plan contains. */
   NodesEffect.Fence unplanned(Epoch epoch, NodeName target) {
     return new NodesEffect.Fence(epoch, target, action, timeout, Duration.ZERO);
   }

@@ -84,8 +84,8 @@ final class FencingRequests {
   }
 
   /**
-   * Requests an early fencing if it is certain to be needed; decided once per round. The replica
-   * may report the end of its term only after the election.
+   * Requests an early fencing if the plan is certain to need it. This is decided once per round,
+   * when the replica reports that its term has ended, which may be only after the election.
    */
   void termEnded(Draft<NodesState, NodesEffect> draft, NodesEvent.TermEnded ended) {
     Epoch round = ended.round();
@@ -107,7 +107,10 @@ final class FencingRequests {
     });
   }
 
-  /** Whether this node's CIB is the newest: the last round began its term, and no node is new. */
+  /**
+   * Whether this node is sure to have the newest CIB: the previous round began the CIB's term, and
+   * all nodes of the view were members of that round.
+   */
   private static boolean isCertain(NodeTracker tracker, NodesEvent.TermEnded ended, NodeName lost) {
     long last = ended.round().number() - 1;
     Predicate<NodeName> wasMember = node -> tracker.lastMember().getOrDefault(node, -1L) == last;
@@ -133,7 +136,10 @@ final class FencingRequests {
     }
   }
 
-  /** Retries fencings with corrected devices, directly if the scheduler knows no device yet. */
+  /**
+   * Retries fencings after the fence devices were corrected. If the scheduler knows no device yet,
+   * the fencing is requested without a plan.
+   */
   static void corrected(
       Draft<NodesState, NodesEffect> draft, NodesEvent.DevicesCorrected corrected) {
     FencingContext situation = corrected.situation();

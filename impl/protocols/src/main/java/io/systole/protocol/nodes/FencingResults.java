@@ -7,7 +7,10 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 
-/** Accepts the result of a fencing, unless its target may have been a member since the request. */
+/**
+ * Handles the results of fencings. A success is ignored if the target may have been a member since
+ * the fencing was requested.
+ */
 final class FencingResults {
 
   private final NodeName self;
@@ -27,7 +30,7 @@ final class FencingResults {
     }
   }
 
-  /** Turns the early fencing into an ordinary fencing, and handles its result if it has one. */
+  /** Stops holding back the early fencing, and handles its result if that has arrived. */
   void releaseEarly(Draft<NodesState, NodesEffect> draft) {
     EarlyFencing early = draft.state().early();
     if (early.target().isPresent()) {
@@ -81,13 +84,14 @@ final class FencingResults {
     NodesState state = draft.state();
     NodeName target = fenced.target();
     Optional<FencingTask> task = fencingOf(state, target);
-    // Await the request's answer: a late duplicate could mark a reconnected remote node.
+    // Ignore this report if the answer to this controller's request follows. Handling both could
+    // mark a reconnected remote node as fenced.
     boolean requested = task.isPresent() || state.early().isAgainst(target) || fenced.remote();
     if ((fenced.own() && requested) || state.isDown(target)) {
       draft.refuse(NodesRefusal.ALREADY_AWAITED);
       return;
     }
-    // If the request's epoch is unknown, assume the current one, unless the target is back.
+    // Assume the current epoch for a request without one, unless the target is in the view.
     Optional<Long> asOf =
         fenced
             .asOf()
@@ -111,8 +115,8 @@ final class FencingResults {
   }
 
   /**
-   * Calls an election once a barred node's fencing has ended. A mere new round could count a node
-   * that was just reset as a member; an election needs its vote, or a view without it.
+   * Calls an election once the fencing of a barred node has ended. A new round alone could take the
+   * reset node for a member. An election waits until the node votes or leaves the view.
    */
   static void admitReleased(Draft<NodesState, NodesEffect> draft) {
     NodesState state = draft.state();
@@ -122,7 +126,10 @@ final class FencingResults {
     }
   }
 
-  /** Records a fencing in the CIB and in memory: the next round may begin before it is written. */
+  /**
+   * Records a fencing both in the CIB and in memory, because the next round may begin before the
+   * CIB has the record.
+   */
   private static void record(
       Draft<NodesState, NodesEffect> draft, NodeName node, long asOf, boolean remote) {
     if (remote) {
@@ -178,7 +185,7 @@ final class FencingResults {
     return state.dcRound().flatMap(dcRound -> dcRound.task(target, /* fences= */ true));
   }
 
-  /** The task for which this DC requested the ended fencing; empty if an earlier round did. */
+  /** The planned task of the ended fencing; empty if an earlier round requested the fencing. */
   private static Optional<FencingTask> ownTask(NodesState state, NodesEvent.FenceEnded ended) {
     return state
         .dcRound()

@@ -4,12 +4,12 @@ import com.google.common.collect.ImmutableSortedMap;
 import java.time.Duration;
 
 /**
- * A fencing or an unfencing of a plan. The task outlasts its plan, and the next plan takes it over.
+ * A fencing or an unfencing that a plan has begun. If the plan ends first, the next plan continues.
  *
  * @param transition the number of the last plan that had the task
  * @param id the id of the task's action in the plan {@code transition}
  * @param action the action of the fence device; {@code on} unfences
- * @param digests node attributes that record the devices of an unfencing
+ * @param digests the node attributes that record which devices have unfenced the node
  */
 public record FencingTask(
     long transition,
@@ -23,7 +23,6 @@ public record FencingTask(
     return fences(action);
   }
 
-  /** Whether a device's action is a fencing, not an unfencing. */
   public static boolean fences(String action) {
     return !action.equals("on");
   }

@@ -16,7 +16,7 @@ final class FlappingNodes {
 
   private FlappingNodes() {}
 
-  /** Every controller keeps the count, since any controller may be the DC when the node returns. */
+  /** Stores a node's fencing count. Every controller does so, as any may become the DC. */
   static void counted(Draft<NodesState, NodesEffect> draft, NodesEvent.FencingsCounted counted) {
     NodeTracker tracker = draft.state().tracker();
     ImmutableSortedMap<NodeName, Integer> recent =
@@ -42,9 +42,9 @@ final class FlappingNodes {
   }
 
   /**
-   * Whether to switch the node off instead of rebooting it. That is so after far too many fencings
-   * if its controller is still missing: it can't be put in standby, and each return interrupts the
-   * recovery on the other nodes.
+   * Whether to switch the node off instead of rebooting it. True if its fencings exceed twice the
+   * limit and its controller is still missing. Such a node can't be put in standby, and each of its
+   * reboots interrupts the recovery on the other nodes.
    */
   static boolean mustStayOff(NodeTracker tracker, NodeName node, FencingContext situation) {
     long limit = situation.policy().holdLimit();

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides whether the voters of a stalled election fence the members that do not vote. Without a DC
- * no scheduler can decide, so only settings that forbid all fencing are respected.
+ * Decides whether the voters of a stalled election fence the members that do not vote. There is no
+ * DC to ask the scheduler, so the only settings checked are those that forbid all fencing.
  *
  * <p>Spec: {@code LastResort}.
  *
@@ -32,7 +32,6 @@ public record LastResort(
     return Sets.difference(members, voters);
   }
 
-  /** The reason not to fence the silent members, if there is one. */
   public Optional<String> objection() {
     if (!policy.enabled()) {
       return Optional.of("fencing is disabled");

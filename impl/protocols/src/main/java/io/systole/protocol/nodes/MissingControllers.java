@@ -25,7 +25,7 @@ final class MissingControllers {
     update(draft, changed.view(), changed.expected(), changed.expected().up());
   }
 
-  /** Gives up on each awaited member of the view: it has not joined the completed round. */
+  /** Stops waiting for controllers that are back in the view but did not join the round. */
   void roundCompleted(Draft<NodesState, NodesEffect> draft, View view, Expectations expected) {
     update(draft, view, expected, view.nodes());
     for (NodeName node : Sets.intersection(draft.state().tracker().awaited(), view.members())) {
@@ -34,7 +34,7 @@ final class MissingControllers {
     }
   }
 
-  /** Awaits missing controllers. A fenced node is skipped: it runs nothing, even after a boot. */
+  /** Waits for missing controllers, except on fenced nodes, which run nothing after a boot. */
   private void update(
       Draft<NodesState, NodesEffect> draft,
       View view,
@@ -56,7 +56,6 @@ final class MissingControllers {
     }
   }
 
-  /** Stops waiting for a node that has confirmed a join or was fenced. */
   static void forget(Draft<NodesState, NodesEffect> draft, NodeName node) {
     keepOnly(draft, other -> !other.equals(node));
   }

@@ -5,15 +5,14 @@ import io.systole.kernel.NodeName;
 import java.util.Optional;
 
 /**
- * The facts of the CIB that show whether the plan of a new round is certain to begin with a
- * fencing.
+ * The facts in the CIB that show whether a new round's first plan is certain to fence a node.
  *
  * @param missing the nodes that should be members, and are not in the view
  * @param wereWorking whether all missing nodes had joined, and none was shutting down
  * @param fenceable whether the missing nodes are listed as full members, and a fence device exists
  * @param delayed whether {@code transition-delay} or {@code priority-fencing-delay} is set
- * @param unmanaged whether anything is unmanaged or in maintenance. Nothing is fenced while no
- *     resource is managed, and only the scheduler knows whether a resource is managed
+ * @param unmanaged whether anything is unmanaged or in maintenance. A fencing is then uncertain: it
+ *     needs at least one managed resource, and only the scheduler can check that
  */
 public record NodeLoss(
     ImmutableList<NodeName> missing,

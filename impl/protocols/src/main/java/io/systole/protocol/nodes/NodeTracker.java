@@ -89,7 +89,6 @@ public record NodeTracker(
         .withGivenUp(SortedCollections.with(givenUp, node));
   }
 
-  /** Keeps only the {@code missing} nodes among the awaited and the given-up nodes. */
   NodeTracker missingOnly(Predicate<NodeName> missing) {
     return withAwaited(SortedCollections.only(awaited, missing))
         .withGivenUp(SortedCollections.only(givenUp, missing));

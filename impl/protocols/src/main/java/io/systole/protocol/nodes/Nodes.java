@@ -49,7 +49,7 @@ public final class Nodes implements Machine<NodesState, NodesEvent, NodesEffect>
       case NodesEvent.LastCallPassed call -> silent.lastCall(draft, call);
       case NodesEvent.DevicesCorrected corrected -> FencingRequests.corrected(draft, corrected);
       case NodesEvent.VotingChanged changed -> SilentMembers.votingChanged(draft, changed);
-      // Wait once more: this process itself may have been paused, with the votes in its queue.
+      // Wait once more: this process may have been paused, and not have read the votes yet.
       case NodesEvent.SilencePassed _ -> draft.emit(new NodesEffect.StartLastCall());
       case NodesEvent.PlanStarted _ -> results.releaseEarly(draft);
       case NodesEvent.FencerConnected(FencingContext situation) ->

@@ -17,7 +17,7 @@ public sealed interface NodesEffect {
   /** Log why a silent member is not fenced. */
   record Warn(NodeName silent, String reason) implements NodesEffect {}
 
-  /** Stop this DC: it has no quorum and failed to fence itself, but its peers rely on its end. */
+  /** Stop this DC: it has no quorum and failed to fence itself, but its peers expect it to stop. */
   record StopSelf() implements NodesEffect {}
 
   /** End the DC's work in the other machines: the ledger, the plan and the proposals. */
@@ -60,7 +60,7 @@ public sealed interface NodesEffect {
   record RecordUnfenced(NodeName node, ImmutableSortedMap<String, String> digests, long nowSeconds)
       implements Recording {}
 
-  /** Forget the node's unfencing: a device may cut the node off without reporting a success. */
+  /** Forget that the node was unfenced, since even a failed fencing may revoke its access. */
   record ForgetUnfencing(NodeName node) implements Recording {}
 
   /** Put the node in standby, because it was recently fenced {@code lately} times. */
@@ -87,6 +87,5 @@ public sealed interface NodesEffect {
 
   record StartLastCall() implements Timing {}
 
-  /** Cancel both timers that wait for the votes of silent members. */
   record CancelSilence() implements Timing {}
 }

@@ -76,7 +76,7 @@ public sealed interface NodesEvent {
       ImmutableSortedMap<NodeName, String> reported)
       implements NodesEvent {}
 
-  // The four reasons to fence.
+  // The four events that can start a fencing.
 
   /**
    * A plan has reached a fencing or an unfencing.
@@ -87,7 +87,7 @@ public sealed interface NodesEvent {
       implements NodesEvent {}
 
   /**
-   * This node leads a round, and its replica has seen the end of its term.
+   * This node leads a round, and its replica reports that the previous term has ended.
    *
    * @param term the number of the ended term
    * @param loss the lost nodes, as this node's CIB shows them
@@ -103,7 +103,7 @@ public sealed interface NodesEvent {
       implements NodesEvent {}
 
   /**
-   * A configuration change that waits for a fencing modifies the fence devices.
+   * The fence devices were edited by a configuration change that itself waits for a fencing.
    *
    * @param absent the nodes that can't be reached and have not shut down cleanly
    * @param plannable whether the acknowledged configuration has a device, so that a plan can fence
@@ -158,7 +158,7 @@ public sealed interface NodesEvent {
   /** How often the cluster has fenced the node in {@code fencing-hold-period}, or in a row. */
   record FencingsCounted(NodeName target, int lately) implements NodesEvent {
 
-    /** Counts recent fencings. Requests answered by one reset share an age, and count once. */
+    /** Counts the fencings in the period. Equal ages stem from one reset, and count once. */
     public static FencingsCounted within(NodeName target, List<Duration> ago, Duration period) {
       return new FencingsCounted(
           target, (int) ago.stream().distinct().filter(one -> one.compareTo(period) <= 0).count());

@@ -8,11 +8,11 @@ public enum NodesRefusal implements Refusal {
   NOT_DC,
   /** The node takes no orders. */
   NOT_A_MEMBER,
-  /** The wait that the timer limited has already ended. */
+  /** A timer has fired after the machine had stopped waiting. */
   TIMER_OVER,
   /** An early fencing was considered for this round before. */
   ALREADY_CONSIDERED,
-  /** This controller already knows the fencing's result, or will get it as its request's answer. */
+  /** The reported fencing is already known, or the answer to this node's request will follow. */
   ALREADY_AWAITED,
   /** The fencing is too old to prove anything about the node's current state. */
   STALE_FENCING

@@ -153,8 +153,9 @@ public final class Participation
   }
 
   /**
-   * Notes the first epoch with quorum or a resource; older fencings are then ignored. Other epochs
-   * are no guide: a fenced node may boot while cut off, and each partition numbers its own epochs.
+   * Notes the first epoch in which this node had quorum or a resource. Fencings from earlier epochs
+   * are then ignored. An epoch without either can't serve for this: a fenced node may boot while
+   * cut off, and each partition numbers its own epochs.
    */
   private static void epochJoined(
       Draft<ParticipationState, ParticipationEffect> draft, ParticipationEvent.EpochJoined joined) {
@@ -164,9 +165,9 @@ public final class Participation
   }
 
   /**
-   * Stops this node if it was fenced but still runs: a device may report a false success or cut off
-   * only the storage, and an administrator may confirm by mistake. A node that was really reset may
-   * learn of its fencing only after the boot.
+   * Stops this node if it was fenced but still runs. A device may report a false success or cut off
+   * only the storage, and an administrator may confirm by mistake. A fencing from before this run
+   * is ignored, because a node may learn of its real reset only after the boot.
    *
    * <p>Source: <i>Pacemaker Explained</i>, cluster options, {@code fencing-reaction}.
    */
@@ -179,13 +180,12 @@ public final class Participation
     }
   }
 
-  /** Whether the fencing was aimed at this run of the node, judged by its boot or its epoch. */
   private static boolean isOfThisRun(
       ParticipationState state, ParticipationEvent.SelfFenced fenced) {
     if (fenced.boot() == ParticipationEvent.FencedBoot.OTHER) {
       return false;
     }
-    // This controller has had neither quorum nor a resource, but an earlier one may have.
+    // This controller never had quorum or a resource, but this node's previous one may have.
     if (state.since() == 0) {
       return state.holding()
           || (fenced.joined().isPresent() && fenced.asOf().equals(fenced.joined()));
@@ -209,7 +209,6 @@ public final class Participation
     draft.emit(new ParticipationEffect.AskHistory());
   }
 
-  /** Starts the timer for a daemon's answer, unless the timer is running or has expired. */
   private static void await(Draft<ParticipationState, ParticipationEffect> draft, Service daemon) {
     ParticipationState.Daemons daemons = draft.state().daemons();
     if (!daemons.awaited().contains(daemon) && !daemons.overdue().contains(daemon)) {

@@ -32,7 +32,7 @@ public sealed interface ParticipationEvent {
   /**
    * An administrator stops this node.
    *
-   * @param early whether this controller has never voted
+   * @param early whether this controller has never voted in an election
    */
   record LeaveRequested(long nowSeconds, boolean early, boolean hadView)
       implements ParticipationEvent {}
@@ -64,6 +64,6 @@ public sealed interface ParticipationEvent {
     UNNAMED
   }
 
-  /** No device could fence this node, although the other nodes rely on its end. */
+  /** No device could fence this node, although the other nodes expect this node to stop. */
   record SelfFencingFailed() implements ParticipationEvent {}
 }

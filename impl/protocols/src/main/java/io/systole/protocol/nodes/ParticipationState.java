@@ -6,13 +6,13 @@ import io.systole.kernel.Epoch;
 import java.util.Optional;
 
 /**
- * Whether this node can take part in the cluster.
+ * The state that decides whether this node can take part in the cluster.
  *
  * @param inGroups whether this controller is in its groups, or is joining them
  * @param daemons the state of this node's daemons
  * @param holding whether the executor's last reported history had a resource that is not stopped
  * @param since the number of the first epoch in which this controller had quorum or a resource; 0
- *     until then
+ *     if there was none yet
  * @param leavingSince when this node was asked to leave, in seconds since 1970
  * @param left whether this node may leave or has left, and so takes part in nothing any more
  */

@@ -36,7 +36,6 @@ final class Rounds {
     FencingResults.admitReleased(draft);
   }
 
-  /** Notes the members of an epoch, once this node takes part in it. */
   private static void remember(
       Draft<NodesState, NodesEffect> draft, long epoch, NodesEvent.JoinObserved join) {
     NodesState state = draft.state();

@@ -1,4 +1,4 @@
-/** The state of each peer with all reasons to fence it, and this node's own participation. */
+/** Tracks each peer, decides when to fence one, and decides when this node takes part. */
 @NullMarked
 package io.systole.protocol.nodes;
 

@@ -34,7 +34,6 @@ final class ClaimGuard {
   private final Claims claims;
   private final ClaimContext around;
 
-  /** The entries of the ledger, by the configured id of their resource. */
   private final ListMultimap<String, LedgerEntry> entries =
       MultimapBuilder.treeKeys().arrayListValues().build();
 
@@ -56,8 +55,8 @@ final class ClaimGuard {
   }
 
   /**
-   * Whether the order has to wait because it could overlap a start, promotion or migration of its
-   * resource on the same node. Its result would then not prove whether the resource runs.
+   * Whether the order has to wait, because it could overlap a start, promotion or migration of its
+   * resource on the same node. After an overlap, a result would not prove that the resource runs.
    */
   boolean overlaps(LedgerEntry order) {
     LedgerEntry.Call call = order.call();
@@ -94,14 +93,15 @@ final class ClaimGuard {
       return refusal(call, Cause.UNFENCED, around.unfenced().stream());
     }
     NodeName target = Claim.spelling(order.target());
-    // Refuse a target on which a DC that has lost the status would not probe the resource.
+    // Migrate only to nodes where a later DC would probe the resource after losing the status.
     if (call.is(Task.MIGRATE_TO)
         && around.allowed().nodes().contains(target)
         && !around.allowed().mayArrive(call.resource(), target)) {
       return refusal(call, Cause.TARGET, Stream.of(target));
     }
     Set<NodeName> ends = ends(order);
-    // Never move a virtual machine into its own guest node: only its stop could end that claim.
+    // Never move a virtual machine into its own guest node: that claim would last until the virtual
+    // machine stops.
     Set<NodeName> inside =
         Sets.filter(ends, node -> call.resource().equals(around.allowed().machines().get(node)));
     if (!inside.isEmpty()) {
@@ -138,16 +138,17 @@ final class ClaimGuard {
         : Optional.empty();
   }
 
-  /** Whether a refusal is no error: a migrating clone instance has two claims for a while. */
+  /**
+   * Whether a refused order is no error. That is so while a clone instance migrates, because the
+   * instance then has two claims.
+   */
   boolean excuses(RefusedOrder refused, LedgerEntry.Call call) {
     return refused.cause() == Cause.INSTANCES
         && around.allowed().of(call.resource()).instances() > 1
         && entriesOf(call).anyMatch(entry -> entry.call().migrates());
   }
 
-  /**
-   * Whether the guest's virtual machine is starting. Until it has, the guest can have no claims.
-   */
+  /** Whether the guest's virtual machine is starting, so the guest can't have claims yet. */
   private boolean isBooting(NodeName guest) {
     String machine = around.allowed().machines().get(guest);
     return machine != null

@@ -23,7 +23,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
 
   public static final ClaimTracker NONE = new ClaimTracker(Claims.NONE, ClaimContext.NONE);
 
-  /** A new DC's claims. It trusts no earlier DC's fencing, which may still run or have failed. */
+  /** A new DC's claims. An earlier DC's fencing is not trusted: it may still run or have failed. */
   static ClaimTracker inherited(LedgerEvent.ClaimsInherited inherited) {
     Claims claims = Claims.of(inherited.recorded());
     for (Claim claim : inherited.recorded()) {
@@ -45,7 +45,8 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
 
   /**
    * Applies a new context. A node that was removed from the configuration loses its claims, as if
-   * confirmed off. A connected remote node has reported its claims, so its claim on {@code *} ends.
+   * confirmed off. A connected remote node has reported its resources, and loses the wildcard claim
+   * {@code *}.
    */
   ClaimTracker amid(ClaimContext next) {
     ClaimTracker all = new ClaimTracker(claims, next);
@@ -93,7 +94,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
         .orElse(next);
   }
 
-  /** The claims after a history change that answers no open entry exactly: they can only grow. */
+  /** Applies a history change that is no exact result of an open entry. No claim can end. */
   ClaimTracker seen(ObservedRole sighting) {
     return sighting
         .role()
@@ -103,8 +104,8 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
   }
 
   /**
-   * The claims after an exact result of an open entry, which may also end a claim. That is safe:
-   * {@link ClaimGuard} let no activation overlap the entry, and the executor ran earlier calls
+   * Applies the exact result of an open ledger entry, which may also end a claim. The result is
+   * reliable: {@link ClaimGuard} let no activation overlap, and the executor ran earlier calls
    * first.
    */
   ClaimTracker answered(ObservedRole sighting) {
@@ -136,7 +137,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
   /**
    * The claims after the DC has requested a fencing.
    *
-   * @param again whether the node is recorded as fenced, so that no older fencing is under way
+   * @param again whether the node is already recorded as fenced, and no fencing is under way
    */
   ClaimTracker fencingOrdered(NodeName node, boolean again) {
     ClaimTracker next = new ClaimTracker(claims, around.without(Claim.spelling(node)));
@@ -164,8 +165,8 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
   }
 
   /**
-   * Adds a claim or raises its role. Skips a claim on a guest node if the guest's virtual machine
-   * has no claim, or is itself the claimed resource.
+   * Adds a claim, or raises the role of an existing claim. Ignores a claim on a guest node if the
+   * guest's virtual machine has no claim, or if the claim is for that virtual machine.
    */
   private ClaimTracker raised(Claim claim) {
     String machine = around.allowed().machines().get(claim.node());
@@ -197,7 +198,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
     return new ClaimTracker(rest, around).silenced(node, rest.stream());
   }
 
-  /** Notes in these claims that their migrations from {@code source} can no longer be under way. */
+  /** Notes in the claims {@code among} that no migration from {@code source} still runs. */
   private ClaimTracker silenced(NodeName source, Stream<Claim> among) {
     Optional<NodeName> sender = Optional.of(Claim.spelling(source));
     ClaimTracker next = this;

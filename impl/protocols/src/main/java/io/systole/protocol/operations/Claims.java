@@ -40,7 +40,6 @@ public record Claims(TreePMap<NodeName, TreePMap<String, Claim>> byNode) {
     return Optional.ofNullable(held(node).get(resource));
   }
 
-  /** The claims for exactly this resource id, on all nodes. */
   Stream<Claim> ofId(String id) {
     return byNode.values().stream().flatMap(held -> Stream.ofNullable(held.get(id)));
   }
@@ -73,7 +72,6 @@ public record Claims(TreePMap<NodeName, TreePMap<String, Claim>> byNode) {
         rest.isEmpty() ? byNode.minus(claim.node()) : byNode.plus(claim.node(), rest));
   }
 
-  /** The claims that are new or different, and those that are gone. */
   record Difference(ImmutableList<Claim> changed, ImmutableList<Claim> ended) {}
 
   @SuppressWarnings("ReferenceEquality") // it spares the comparison of most nodes

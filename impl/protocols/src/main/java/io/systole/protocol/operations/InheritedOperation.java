@@ -3,13 +3,12 @@ package io.systole.protocol.operations;
 import java.util.Optional;
 
 /**
- * An operation that an earlier round has begun, as the histories show it. Each member has written
- * its executor's history under the new epoch, so an order that no history has will never begin.
+ * An operation of an earlier round, as the histories show it. Each member has written its
+ * executor's history under the new epoch, so an order that is in no history will never begin.
  *
- * @param succeeded the result, if the CIB has one
- * @param reported whether the operation's performer is a member of the new round
- * @param connected whether the performer is the operation's node, or is still connected to that
- *     node
+ * @param succeeded the operation's result, if the CIB has one
+ * @param reported whether the node whose executor got the order is a member of the new round
+ * @param connected whether that executor is on the operation's node, or still connected to it
  * @param running whether the history has the operation as pending
  * @param migration whether the operation is a {@code migrate_to}
  * @param active whether the history shows the resource as active on the node
@@ -23,8 +22,8 @@ public record InheritedOperation(
     boolean active) {
 
   /**
-   * How the operation has ended; empty if it may still run. A migration that the history lacks
-   * counts as unknown unless the resource is still active: the executor may have lost its memory.
+   * How the operation has ended; empty if it may still run. If the history lacks a migration and
+   * the resource is not active, the ending is unknown: the executor may have lost its history.
    */
   Optional<Ending> ending() {
     if (succeeded.isPresent() || !reported) {

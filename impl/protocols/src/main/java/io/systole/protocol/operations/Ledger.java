@@ -28,10 +28,10 @@ import java.util.Set;
 
 /**
  * The DC's record of the operations that have begun, and of the claims that they leave. Every order
- * passes it.
+ * passes through the ledger.
  *
  * <ul>
- *   <li>An order waits here until its node has a free place. A new plan withdraws it.
+ *   <li>An order waits here until its node is below its operation limit, or its plan is dropped.
  *   <li>An order with an effect is sent only when the CIB has its entry. So the entry outlasts the
  *       DC and the node.
  *   <li>Only a result, the executor's report or a fencing ends an entry. A deadline only causes a
@@ -42,7 +42,7 @@ import java.util.Set;
  * <p>Spec: LedgerNode.
  */
 public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEffect> {
-  /** Spec: LedgerNode!WhenOpen. */
+  /** A closed ledger refuses every event but its opening. Spec: LedgerNode!WhenOpen. */
   @Override
   public Step<LedgerState, LedgerEffect> step(LedgerState state, LedgerEvent event) {
     if (!state.open() && !(event instanceof LedgerEvent.LedgerOpened)) {
@@ -73,7 +73,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     };
   }
 
-  /** Spec: LedgerNode!LedgerOpened. */
+  /** Adopts the entries of earlier DCs, with new deadlines. Spec: LedgerNode!LedgerOpened. */
   private static Step<LedgerState, LedgerEffect> opened(
       LedgerState state, LedgerEvent.LedgerOpened opened) {
     if (state.open()) {
@@ -94,7 +94,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return intents.stream().map(LedgerEntry::key).collect(toImmutableSet());
   }
 
-  /** Spec: LedgerNode!ClaimsInherited. */
+  /** Adopts the claims of earlier DCs. Spec: LedgerNode!ClaimsInherited. */
   private static Step<LedgerState, LedgerEffect> inherited(
       LedgerState state, LedgerEvent.ClaimsInherited inherited) {
     return Step.to(
@@ -104,10 +104,10 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
             .with(state.writes().having(state.writes().last(), Claims.of(inherited.recorded()))));
   }
 
-  /** Spec: LedgerNode!ResourceSeen. */
+  /** Updates the claims from a resource's new history. Spec: LedgerNode!ResourceSeen. */
   private static Step<LedgerState, LedgerEffect> seen(
       LedgerState state, LedgerEvent.ResourceSeen seen) {
-    // Accept the role LEFT even from another DC's migration: such a claim still blocks a start.
+    // Accept the role LEFT even from another DC's migration: a LEFT claim still blocks starts.
     ObservedRole sighting = seen.sighting();
     boolean hasLeft = sighting.role().equals(Optional.of(Claim.Role.LEFT));
     boolean answers =
@@ -129,7 +129,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return draft.step();
   }
 
-  /** Spec: LedgerNode!FencingConfirmed. */
+  /** Ends the claims of a fenced node. Spec: LedgerNode!FencingConfirmed. */
   private static Step<LedgerState, LedgerEffect> confirmed(LedgerState state, NodeName node) {
     ClaimTracker next = state.holdings().fenced(node);
     boolean open =
@@ -140,7 +140,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         : Step.to(state.with(next));
   }
 
-  /** Whether the claim was just marked {@code LATE}. No plan expects that, so it needs another. */
+  /** Whether the claim was just marked {@code LATE}, which requires a new plan. */
   private static boolean becameLate(Claim claim, LedgerState before) {
     return claim.arrival() == Claim.Arrival.LATE
         && !before
@@ -150,7 +150,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
             .equals(Optional.of(claim));
   }
 
-  /** Spec: LedgerNode!PlanDropped. */
+  /** Withdraws the orders that were not sent yet. Spec: LedgerNode!PlanDropped. */
   private static Step<LedgerState, LedgerEffect> planDropped(LedgerState state) {
     LedgerState next = state.with(WaitingOrders.NONE);
     for (TransitionKey key : state.writes().unsent()) {
@@ -188,7 +188,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return draft.step();
   }
 
-  /** The waiting orders that fit the limits, by turn. Orders that claims forbid keep waiting. */
+  /** The waiting orders that the limits and the claims allow now, sorted by their turn. */
   private static List<WaitingOrders.Turn> admitted(
       LedgerState state, ActionLimits limits, List<RefusedOrder> refused) {
     List<WaitingOrders.Turn> admitted = new ArrayList<>();
@@ -219,7 +219,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return admitted;
   }
 
-  /** Spec: LedgerNode!LedgerWritten. */
+  /** Sends the orders whose entries are now in the CIB. Spec: LedgerNode!LedgerWritten. */
   private static Step<LedgerState, LedgerEffect> written(LedgerState state) {
     if (!state.writes().underWay()) {
       return Step.refuse(state, LedgerRefusal.NOT_WRITING);
@@ -231,7 +231,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return draft.step();
   }
 
-  /** Spec: LedgerNode!OperationEnded. */
+  /** Ends the operation's entry, and updates the claims. Spec: LedgerNode!OperationEnded. */
   private static Step<LedgerState, LedgerEffect> ended(
       LedgerState state, LedgerEvent.OperationEnded ended) {
     Optional<LedgerEntry> intent = state.underWay(ended.key());
@@ -268,7 +268,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return draft.step();
   }
 
-  /** Spec: LedgerNode!EntryReleased. */
+  /** Removes an entry that was kept after its operation ended. Spec: LedgerNode!EntryReleased. */
   private static Step<LedgerState, LedgerEffect> released(LedgerState state, TransitionKey key) {
     LedgerEntry intent = state.entries().get(key);
     return intent == null || intent.isOpen()
@@ -276,7 +276,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         : Step.to(state.without(key));
   }
 
-  /** Spec: LedgerNode!DeadlinePassed. */
+  /** Asks the executor about an overdue operation. Spec: LedgerNode!DeadlinePassed. */
   private static Step<LedgerState, LedgerEffect> overdue(LedgerState state, TransitionKey key) {
     Optional<LedgerEntry> intent = state.underWay(key);
     if (intent.isEmpty()) {
@@ -288,7 +288,6 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         new LedgerEffect.AskExecutor(intent.get().call().performer()));
   }
 
-  /** A step that changes several entries. */
   private static final class Draft {
     private final List<LedgerEffect> effects = new ArrayList<>();
     private LedgerState state;

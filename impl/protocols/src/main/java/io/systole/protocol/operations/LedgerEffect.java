@@ -25,7 +25,7 @@ public sealed interface LedgerEffect {
 
   record CancelDeadline(TransitionKey key) implements LedgerEffect {}
 
-  /** Have the performer's executor report its running operations, under a new epoch. */
+  /** Have the executor of this member report its running operations, in a new round. */
   record AskExecutor(NodeName performer) implements LedgerEffect {}
 
   record ReportEnd(LedgerEntry intent, Ending ending) implements LedgerEffect {}

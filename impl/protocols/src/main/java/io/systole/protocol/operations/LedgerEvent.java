@@ -20,7 +20,7 @@ public sealed interface LedgerEvent {
       implements LedgerEvent {}
 
   /**
-   * The claims that go with {@link LedgerOpened}.
+   * A new DC takes the claims over, right after {@link LedgerOpened}.
    *
    * @param recorded the claims in the CIB
    * @param found the claims that follow from the histories
@@ -41,9 +41,9 @@ public sealed interface LedgerEvent {
   record ResourceSeen(ObservedRole sighting, Optional<TransitionKey> key) implements LedgerEvent {}
 
   /**
-   * The DC asks for the fencing of a node.
+   * The DC requests the fencing of a node.
    *
-   * @param again whether the node is recorded as down, and is not being fenced
+   * @param again whether the node is already recorded as down, and no fencing is under way
    */
   record FencingOrdered(NodeName node, boolean again) implements LedgerEvent {}
 

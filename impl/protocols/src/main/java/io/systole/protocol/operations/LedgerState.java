@@ -18,13 +18,14 @@ import org.pcollections.TreePMap;
  *
  * @param open whether this node is the DC and has taken the ledger over
  * @param entries the admitted operations, until they end or are released
- * @param foreign the entries that only an executor has reported. The ledger does not know which
- *     operations overlapped them, so their results end no claim
+ * @param foreign the entries that an executor has reported, and that the CIB's ledger lacked.
+ *     Unknown operations may have overlapped these entries, so their results end no claim
  * @param waiting the orders that the current plan wants and that are not admitted yet
  * @param holdings the claims
  * @param refusals the waiting orders that the claims forbid
  * @param writes the state of the ledger's copy in the CIB
- * @param settledFor the limits of the last dispatch, if nothing has changed since
+ * @param settledFor the operation limits under which orders were last admitted; empty if the ledger
+ *     has changed since
  */
 public record LedgerState(
     boolean open,
@@ -116,7 +117,6 @@ public record LedgerState(
             .anyMatch(call -> call.changesRole() && call.node().equals(node));
   }
 
-  /** The entries that belong into the CIB. */
   ImmutableList<LedgerEntry> recordable() {
     return entries.values().stream()
         .filter(intent -> intent.call().hasEffect())

@@ -32,7 +32,7 @@ public record Order(
   /** Whether the history shows the operation as pending while it runs. */
   public enum Display {
     NEVER,
-    /** Only if the executor has capacity: the DC has not counted the order, so it may wait. */
+    /** Only if the executor has a free place. Otherwise the order may be queued, not running. */
     IF_PLACE_IS_FREE,
     ALWAYS
   }

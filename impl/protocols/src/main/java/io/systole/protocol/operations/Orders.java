@@ -82,10 +82,10 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
   }
 
   /**
-   * Sends an order. For a migration, first has each member confirm it in turn. The DC's ledger
-   * entry counts as written once its own replica has it. A DC that is being cut off could thus
-   * begin a migration that the next DC never learns of, since no executor reports an arrival.
-   * Messages are totally ordered, so a member that confirms also has the ledger entry.
+   * Sends an order. Before a migration, each member in turn first confirms the order. Messages are
+   * totally ordered, so a member that confirms also has the order's ledger entry. Otherwise only
+   * the DC's replica might have the entry. If the DC were then cut off, the next DC would not learn
+   * of the migration, because the target's executor does not report it.
    */
   private static OrdersEffect onward(Order order, Optional<NodeName> witness) {
     return witness
@@ -138,7 +138,6 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     }
   }
 
-  /** Why this node refuses a message; empty if the node obeys. */
   private Optional<OrdersRefusal> objection(
       NodeName sender, Epoch epoch, NodeName to, Authority authority) {
     if (!to.equals(self)) {
@@ -204,7 +203,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     draft.emit(new OrdersEffect.WriteResult(key, order, shown, further, executed.result()));
   }
 
-  /** Counts the quick orders of a kind. An operation that is shown as pending counts as slow. */
+  /** Counts the unfinished orders of a kind, except the slow ones that are shown as pending. */
   private static FurtherResults further(OrdersState state, Order.Kind kind) {
     int coming = 0;
     for (Order other : state.outstanding().values()) {
@@ -251,7 +250,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     if (arrived.executor()) {
       open.values().forEach(order -> draft.emit(new OrdersEffect.Pass(order)));
     }
-    // A restarted executor may have dropped pending orders. Only a round shows that to the DC.
+    // A restarted executor may have lost orders. The DC learns of that only in a new round.
     if (!forRound && !open.keySet().containsAll(arrived.keys().missing())) {
       draft.emit(new OrdersEffect.RefuseRound());
     }
@@ -269,7 +268,6 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     }
   }
 
-  /** Forgets an order. Returns whether the history shows it as pending. */
   private static boolean finish(Draft<OrdersState, OrdersEffect> draft, TransitionKey key) {
     OrdersState state = draft.state();
     if (state.outstanding().containsKey(key)) {

@@ -17,7 +17,7 @@ public sealed interface OrdersEffect {
   /** An operation of this DC's ledger has ended. */
   record EndOperation(TransitionKey key, Ending ending) implements OrdersEffect {}
 
-  /** An operation of an earlier round has ended. No plan waits for it yet. */
+  /** An operation of an earlier round has ended, before this DC has made its first plan. */
   record EndInherited(TransitionKey key, Ending ending) implements OrdersEffect {}
 
   record Pass(Order order) implements OrdersEffect {}
@@ -58,7 +58,7 @@ public sealed interface OrdersEffect {
       Element result)
       implements Write {}
 
-  /** Write the end of a notification into the CIB, where a later DC also sees it. */
+  /** Record in the CIB that a notification has ended, so that a later DC knows it too. */
   record WriteNotification(TransitionKey key, Element result) implements Write {}
 
   /** Write a failure, so that the scheduler knows that the operation can't run there. */

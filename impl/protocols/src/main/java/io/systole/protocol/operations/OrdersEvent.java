@@ -85,13 +85,13 @@ public sealed interface OrdersEvent {
   /**
    * The executor has sent its whole history.
    *
-   * @param queued whether a history for the round {@code seen} waits to be proposed
+   * @param queued whether an earlier history for the current round is still in the proposal queue
    */
   record HistoryArrived(Element history, Keys keys, Epoch seen, boolean executor, boolean queued)
       implements OrdersEvent {
 
     /**
-     * The orders in a history.
+     * The keys of the orders in the executor's history.
      *
      * @param ended outstanding orders that have a result
      * @param missing orders that the CIB shows as pending, and the executor does not know

@@ -66,7 +66,6 @@ public record WaitingOrders(TreePMap<String, TreePSet<Turn>> queues, int arrival
     return queues.values().stream().map(TreePSet::first).toList();
   }
 
-  /** The next order of the same queue. */
   Optional<Turn> behind(Turn turn) {
     return Optional.ofNullable(queueOf(turn).higher(turn));
   }

@@ -14,7 +14,7 @@ public enum ChangeKind {
     return switch (this) {
       case REMOTE_CONNECTION, TICKET, HISTORY_REMOVAL -> PlanDemand.Level.REFUTED;
       case CONFIGURATION, ATTRIBUTES -> PlanDemand.Level.OUTDATED;
-      // Let the plan finish: a new one would reconnect the node, and make its resources wait.
+      // Let the plan finish: a new plan would reconnect the node, and delay the node's resources.
       case ATTRIBUTES_OF_DISCONNECTED_NODE -> PlanDemand.Level.INCOMPLETE;
     };
   }

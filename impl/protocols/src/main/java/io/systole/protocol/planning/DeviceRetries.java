@@ -35,7 +35,7 @@ final class DeviceRetries {
       return;
     }
     if (due.running()) {
-      // The device runs: clearing its failures could move it away from the node where it works.
+      // Keep the failures: clearing them could move the device from the node where it works.
       pause(draft, due.device(), due.facts());
       return;
     }

@@ -29,7 +29,7 @@ public record PlanDemand(Level level, String reason, int changes, Delay delay) {
     REFUTED
   }
 
-  /** The state of {@code transition-delay}. It runs once per plan; events do not prolong it. */
+  /** The {@code transition-delay} timer, which runs once per plan and is never extended. */
   public enum Delay {
     NOT_BEGUN,
     RUNNING,
@@ -54,7 +54,6 @@ public record PlanDemand(Level level, String reason, int changes, Delay delay) {
         Comparators.max(level, atLeast), why, atLeast == Level.REFUTED ? 0 : changes, delay);
   }
 
-  /** The demand after the scheduler was asked. */
   PlanDemand met() {
     return new PlanDemand(Level.NONE, "", changes, delay);
   }

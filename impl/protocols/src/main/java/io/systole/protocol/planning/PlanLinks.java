@@ -5,7 +5,7 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The actions of the running plan that have no order of their own.
+ * The actions of the running plan that wait without having sent an order.
  *
  * @param awaited the actions that wait for operations of earlier plans, by the operation's key
  * @param waiting the values of {@code awaited}

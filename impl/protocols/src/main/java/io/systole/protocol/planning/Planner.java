@@ -93,7 +93,8 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
       Draft<PlannerState, PlannerEffect> draft, PlanDemand.Level level, String reason) {
     PlannerState state = draft.state();
     if (level == PlanDemand.Level.OUTDATED) {
-      // While an attribute of the DC is awaited, reset the count: no plan may start without it.
+      // Reset the count of changes while the DC awaits an attribute that it has set. Even a starved
+      // DC must not plan without that attribute.
       int changes = state.owed().isEmpty() ? state.demand().changes() + 1 : 0;
       draft.set(state.withDemand(state.demand().withChanges(changes)));
     }
@@ -137,7 +138,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
     }
   }
 
-  /** Asks the scheduler. Unless the DC is starved, it first writes the changed attributes. */
+  /** Asks the scheduler. Only a starved DC asks before changed attributes are in the CIB. */
   private static void ask(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AskDue due) {
     PlannerState state = draft.state();
     PlanDemand demand = state.demand();

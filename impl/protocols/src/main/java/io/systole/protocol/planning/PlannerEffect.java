@@ -56,7 +56,6 @@ public sealed interface PlannerEffect {
 
   record CancelTimer(Wait timer) implements PlannerEffect {}
 
-  /** The timers that lead to a new plan. */
   enum Wait {
     FENCING_RETRY,
     SCHEDULE_RETRY,

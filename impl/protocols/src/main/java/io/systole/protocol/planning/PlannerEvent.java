@@ -43,7 +43,10 @@ public sealed interface PlannerEvent {
 
   record RemoteFenced(NodeName node) implements PlannerEvent {}
 
-  /** An event that makes the DC set attributes such as fail counts. A former DC handles it too. */
+  /**
+   * An event that leads to node attributes such as fail counts. The planner handles these events
+   * even after this node has stopped being the DC.
+   */
   sealed interface OfResults extends PlannerEvent {}
 
   /** The CIB has a new result. */
@@ -64,8 +67,8 @@ public sealed interface PlannerEvent {
       implements OfResults {}
 
   /**
-   * Instances held as promoted now have a score. The attribute manager would not end these holds if
-   * the score is permanent, since it never sees one.
+   * These promotion holds can end, because their instances now have a promotion score. The
+   * attribute manager never sees a permanent score, and so would not end these holds itself.
    */
   record HoldsScored(ImmutableList<NodeAttribute> holds) implements OfResults {}
 
@@ -75,7 +78,7 @@ public sealed interface PlannerEvent {
    * The DC could ask the scheduler now.
    *
    * @param delayed whether the cluster has a {@code transition-delay}
-   * @param early whether the DC has yet to write the attributes that have changed
+   * @param early whether changed node attributes have not been copied into the CIB yet
    */
   record AskDue(Readiness readiness, boolean delayed, boolean early) implements PlannerEvent {}
 
@@ -96,7 +99,7 @@ public sealed interface PlannerEvent {
 
   record SchedulerLost() implements PlannerEvent {}
 
-  // The running plan.
+  // Events of the running plan.
 
   /**
    * All inputs of an operation are complete.

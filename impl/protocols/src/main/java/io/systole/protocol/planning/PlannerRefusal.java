@@ -6,7 +6,7 @@ import io.systole.kernel.Refusal;
 public enum PlannerRefusal implements Refusal {
   /** Only the DC of a complete round handles the event. */
   NOT_DC,
-  /** The members' states are not written yet, or the event reports their writing a second time. */
+  /** The members' states are not in the CIB yet, or were already reported as written. */
   OTHER_STAGE,
   /** The scheduler's answer belongs to an outdated request. */
   NOT_ASKED,

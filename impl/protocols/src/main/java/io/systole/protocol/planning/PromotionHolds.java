@@ -5,9 +5,9 @@ import io.systole.kernel.Draft;
 import io.systole.kernel.Task;
 
 /**
- * Holds an instance in the promoted role in which a probe has found it, until its agent sets a
- * score. Many agents set it only in a recurring monitor, and no monitor runs in maintenance. The
- * attribute manager removes the hold when the transient score is set or deleted.
+ * Keeps an instance promoted that a probe has found promoted, until its agent sets a promotion
+ * score. Many agents set the score only in a recurring monitor, and no monitor runs in maintenance.
+ * The attribute manager removes the hold when the transient score is set or deleted.
  *
  * <p>Spec: {@code ResultRules}.
  */

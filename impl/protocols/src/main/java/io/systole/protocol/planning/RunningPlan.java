@@ -26,8 +26,9 @@ final class RunningPlan {
   }
 
   /**
-   * Requests an operation's order. A connection to a remote node waits until the CIB has that
-   * node's fencing. Recorded later, the fencing would mark a working node as fenced.
+   * Requests the order for an operation. If the operation connects to a remote node that is being
+   * fenced, it waits until the CIB records the fencing. Otherwise the late record would mark the
+   * reconnected node as fenced.
    */
   static void operationDue(
       Draft<PlannerState, PlannerEffect> draft, PlannerEvent.OperationDue due) {
@@ -45,7 +46,7 @@ final class RunningPlan {
     }
   }
 
-  /** A remote node was fenced. Plans again if an action is stalled: it may now connect to it. */
+  /** Plans again if an action is stalled, since it may be the connection to the fenced node. */
   static void remoteFenced(Draft<PlannerState, PlannerEffect> draft, NodeName node) {
     if (!draft.state().links().stalled().isEmpty()) {
       want(draft, node + " was fenced");
@@ -53,8 +54,8 @@ final class RunningPlan {
   }
 
   /**
-   * Lets an action wait for an earlier plan's operation. If the operation has already ended, it has
-   * succeeded, because a failure would have made the DC drop this plan.
+   * Lets an action wait for an operation of an earlier plan. An operation that has already ended
+   * counts as succeeded: after a failure, the DC would have dropped the current plan.
    */
   static void awaitDue(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AwaitDue due) {
     if (runs(draft)) {
@@ -66,7 +67,10 @@ final class RunningPlan {
     }
   }
 
-  /** Stalls an action that no node can run. Plans again only after a pause: now it would recur. */
+  /**
+   * Stalls an action that no node can run. Plans again only after a pause, because an immediate
+   * plan would contain the same action.
+   */
   static void unrunnable(Draft<PlannerState, PlannerEffect> draft, int action) {
     if (runs(draft)) {
       stall(draft, action);
@@ -75,8 +79,8 @@ final class RunningPlan {
   }
 
   /**
-   * Ends an operation, and plans again unless its result was expected. A plan that is still being
-   * computed assumes that running operations succeed, so a success keeps that plan valid.
+   * Ends an operation, and plans again unless its result was expected. The scheduler assumes that
+   * running operations succeed, so a success during planning needs no further plan.
    */
   static void resultSeen(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.ResultSeen seen) {
     PlannerState state = draft.state();
@@ -116,7 +120,10 @@ final class RunningPlan {
     }
   }
 
-  /** Drops the plan if it is invalid, or if waiting for its started actions would gain nothing. */
+  /**
+   * Drops the plan if it is invalid, or if all its started actions are stalled. When a new plan is
+   * wanted, actions that only wait for an earlier plan's operation count as stalled too.
+   */
   static void observed(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.RunObserved run) {
     if (!runs(draft)) {
       return;
@@ -146,7 +153,7 @@ final class RunningPlan {
     }
   }
 
-  /** Notes that the plan could send its orders: the count that detects a starved DC restarts. */
+  /** Resets the count of changes that detects a starved DC, because the plan could send orders. */
   static void progressed(Draft<PlannerState, PlannerEffect> draft) {
     draft.set(draft.state().withDemand(draft.state().demand().withChanges(0)));
   }

@@ -49,12 +49,12 @@ public record ProposalQueue(
     }
   }
 
-  /** Whether a CIB has all accepted edits that the next plan has to see. */
+  /** Whether this CIB has the DC's accepted edits. Queued edits are not considered. */
   public boolean isAcceptedIn(Cib cib) {
     return cib.version().compareTo(reached) >= 0;
   }
 
-  /** Whether a CIB has all edits that the next plan has to see. */
+  /** Whether this CIB has all edits of the DC that a plan needs, and none is still queued. */
   public boolean isSettledIn(Cib cib) {
     return underWay.filter(batch -> batch.purpose().precedesPlan()).isEmpty()
         && waiting.stream().noneMatch(batch -> batch.purpose().precedesPlan())
@@ -80,7 +80,7 @@ public record ProposalQueue(
             batch.purpose() == EditPurpose.SHUTDOWN && batch.subject().equals(node.value()));
   }
 
-  /** Queues a batch. A ledger write overtakes gathered results, which it does not depend on. */
+  /** Queues a batch. A ledger write goes ahead of results that only wait for more results. */
   ProposalQueue plus(Batch batch) {
     if (batch.purpose() == EditPurpose.LEDGER
         && waiting.stream().allMatch(ResultGathering::isGathered)) {

@@ -19,14 +19,14 @@ import java.util.function.Predicate;
  */
 public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, ProposalsEffect> {
 
-  /** The default for {@link #Proposals(int)}. */
+  /** The default number of batches that may wait; see {@link #Proposals(int)}. */
   public static final int MAX_WAITING = 4096;
 
   private final int maxWaiting;
 
   /**
-   * Creates the machine. If {@code maxWaiting} batches wait, it queues no more results, and asks
-   * for the node's whole history instead.
+   * Creates the machine. Once {@code maxWaiting} batches wait, further results are dropped, and the
+   * executor is asked for its whole history instead.
    */
   public Proposals(int maxWaiting) {
     this.maxWaiting = maxWaiting;
@@ -109,7 +109,10 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
     draft.emit(new ProposalsEffect.Propose(draft.state().last(), batch.epoch(), batch.edits()));
   }
 
-  /** Whether two batches may share a proposal. Results and upkeep may: no one awaits one batch. */
+  /**
+   * Whether two batches may share a proposal. Only results and upkeep edits may, because no machine
+   * waits for the confirmation of a single batch of these.
+   */
   private static boolean canJoin(Batch first, Batch next) {
     boolean shares =
         first.purpose() == EditPurpose.RESULTS || first.purpose() == EditPurpose.UPKEEP;
@@ -156,7 +159,7 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
     }
   }
 
-  /** Puts a batch back at the head of the queue. A DC's batch is dropped if its round is over. */
+  /** Requeues a batch at the head, unless it is a DC's batch from an earlier round. */
   private static void again(Draft<ProposalQueue, ProposalsEffect> draft, Batch batch, Epoch seen) {
     if (!batch.purpose().isOfDc() || batch.round().equals(seen)) {
       draft.set(draft.state().again(batch));

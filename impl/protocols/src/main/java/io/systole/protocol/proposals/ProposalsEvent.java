@@ -15,7 +15,7 @@ public sealed interface ProposalsEvent {
   /**
    * This node's executor has results.
    *
-   * @param further the results that may follow; present only if these results may wait for them
+   * @param further the orders that still run; empty if these results must be proposed at once
    */
   record ResultsWanted(Epoch round, ImmutableList<CibEdit> edits, Optional<FurtherResults> further)
       implements ProposalsEvent {}
@@ -46,7 +46,7 @@ public sealed interface ProposalsEvent {
    */
   record EditsRefused(long number, boolean again, Epoch seen) implements ProposalsEvent {}
 
-  /** The pause after a refusal has ended, or the CIB manager accepts changes again. */
+  /** Edits may be proposed again: the pause after a refusal is over, or the CIB is ready. */
   record Rested() implements ProposalsEvent {}
 
   /** The CIB manager is gone, so the pending proposal gets no answer. */

@@ -23,7 +23,10 @@ public final class ResultGathering {
 
   private static final Duration PER_PROBE = Duration.ofMillis(5);
 
-  /** How long an operation's result is gathered. Short, since it still counts against limits. */
+  /**
+   * How long an operation's result waits for further results. Short, because the operation counts
+   * against the DC's limits until its result is in the CIB.
+   */
   private static final Duration OF_OPERATION = Duration.ofMillis(50);
 
   /** How long a monitor's first result is gathered. Longer, since no action depends on it. */

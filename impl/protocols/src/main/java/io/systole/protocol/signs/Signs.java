@@ -11,14 +11,16 @@ import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Step;
 
 /**
- * Detects a peer's controller that hangs. Corosync keeps such a process in its group, and its
- * supervisor may be unable to kill it. So each controller sends a sign of life at intervals. Older
- * versions send no signs, and are not watched.
+ * Detects a peer's controller that hangs. Corosync keeps a hung process in its group, and the
+ * peer's supervisor may be unable to kill the process. So each controller sends a sign of life at
+ * intervals. Older versions send no signs, and are not watched.
  *
- * <p>Time is measured by counting this controller's own signs as the engine delivers them back. So
- * a pause of this controller or of the engine makes no peer look silent. Spec: {@code SignsNode}.
+ * <p>This controller measures time by counting its own signs as the engine delivers them back. A
+ * pause of this controller or of the engine therefore makes no peer look silent. Spec: {@code
+ * SignsNode}.
  *
- * @param patience the number of own signs after which a silent member is reported, repeatedly
+ * @param patience after how many of this controller's signs a silent member is reported, and then
+ *     reported again
  */
 public record Signs(NodeName self, int patience)
     implements Machine<Signs.State, Signs.Event, Signs.Effect> {
@@ -26,8 +28,9 @@ public record Signs(NodeName self, int patience)
   /**
    * The members of the view, and how long each has been silent.
    *
-   * @param missed for each watched member, the number of own signs since its last message or report
-   * @param underWay whether a sign of this controller has not come back yet
+   * @param missed for each watched member, how many signs this controller has sent since that
+   *     member last sent a message or was reported as silent
+   * @param underWay whether the engine has not yet delivered this controller's last sign
    */
   public record State(
       ImmutableSortedSet<NodeName> members,
@@ -67,7 +70,7 @@ public record Signs(NodeName self, int patience)
         : Step.to(state);
   }
 
-  /** Sends a sign at once if a member is new: it watches only the peers that have sent a sign. */
+  /** Sends a sign at once to a new member, which watches only peers that have sent a sign. */
   private static Step<State, Effect> membersChanged(
       State state, ImmutableSortedSet<NodeName> members) {
     State fresh =

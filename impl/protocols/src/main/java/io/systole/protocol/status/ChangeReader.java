@@ -24,7 +24,7 @@ final class ChangeReader {
     // Report changes before results: a result would let a plan go on that a change has outdated.
     List<StatusEffect> effects = changes(difference, status, expected);
     TreeSet<String> runs = new TreeSet<>();
-    // Pass on each agent run once. A failed run has two entries: last operation, last failure.
+    // Pass on each run of an agent once, although a failed run leaves two history entries.
     difference.results().stream()
         .filter(result -> !result.isPending() && runs.add(result.run()))
         .sorted(Comparator.comparing(SeenResult::isAsExpected))
@@ -72,8 +72,8 @@ final class ChangeReader {
   }
 
   /**
-   * Whether a remote node is disconnected, or its connection is stopping. The latter counts because
-   * the purge of the node's attributes can reach the CIB before the result of the stop.
+   * Whether a remote node is disconnected, or its connection is stopping. A stopping connection
+   * counts because the node's attributes may vanish from the CIB before the stop's result arrives.
    */
   private static boolean isDisconnected(Cib cib, NodeName node, List<String> stopping) {
     return cib.nodeState(node)

@@ -16,14 +16,14 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * The differences in a newer CIB that matter to a DC.
+ * The differences between two versions of the CIB that matter to a DC.
  *
  * @param configuration whether the configuration has changed
  * @param tickets whether the state of a ticket has changed
  * @param connected whether the connection to a remote node was started
  * @param attributes the nodes whose transient attributes have changed
- * @param forgotten the nodes whose history has lost entries, other than pending entries and the
- *     monitors of a resource whose role has changed
+ * @param forgotten the nodes whose history has lost entries. Pending entries do not count, nor do
+ *     monitors that were cancelled by a change of role
  * @param results the history entries that are new or changed
  */
 record CibDifference(

@@ -101,8 +101,8 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * The nodes that were fenced and have joined again before the ledger opened. Their stored claims
-   * are outdated, because this DC requested the fencing after its last write of the claims.
+   * The nodes that this DC has fenced since it last wrote the claims, and that have joined again
+   * before the ledger opened. The claims that the CIB has for these nodes are outdated.
    *
    * @param fencings for each node, the last epoch in which a successful fencing was requested
    */
@@ -132,7 +132,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
         spelled(unfenced(cib.options(nowSeconds))));
   }
 
-  /** Claims on the targets of migrations from this node, which only its own history shows. */
+  /** Claims for the targets of a node's migrations. Only the source's history shows these. */
   private Stream<Claim> sent(Element state) {
     return SightingReader.histories(state)
         .filter(history -> !StatusHistories.agentOf(history).isConnection())
@@ -145,7 +145,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
                 .stream());
   }
 
-  /** The claim that an ended entry implies. Needed after an older DC, which stored no claims. */
+  /** The claim that follows from an ended ledger entry of an older DC, which stored no claims. */
   private static Optional<Claim> leftBy(LedgerEntry entry) {
     LedgerEntry.Call call = entry.call();
     boolean lost = entry.stage() == LedgerEntry.Stage.LOST;
@@ -159,10 +159,10 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * The unconnected remote nodes that may hold more resources than the CIB shows. That is so if the
-   * status is new, or if the last DC was lost together with the remote node's host.
+   * The unconnected remote nodes that may hold more resources than the CIB shows. This happens if
+   * the status section is new, or if the last DC was lost together with the remote node's host.
    *
-   * @param isNew whether the status has no claims. A restarted host knows no claims either
+   * @param isNew whether the status has no claims; a restarted host then can't supply them either
    */
   private Stream<NodeName> unheard(ClaimContext around, boolean isNew) {
     return NodeDefinition.all(cib.configuration()).stream()
@@ -178,8 +178,8 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * Whether a DC has shut down cleanly, and so has written all its entries. A fenced DC is also
-   * expected down, but its history was erased.
+   * Whether a former DC has shut down cleanly, and so has written all its ledger entries. A fenced
+   * DC is expected down too, but is recognised by its erased history.
    */
   private boolean hasLeftInOrder(NodeName dc) {
     return NodeStates.isExpectedDown(cib, dc)

@@ -26,7 +26,7 @@ final class CleanedFailures {
         .flatMap(CleanedFailures::forget);
   }
 
-  /** The failures of an executor's history that were cleaned up while this controller was away. */
+  /** Makes the executor forget failures that were cleaned up while this controller was down. */
   static List<StatusEffect> missed(Cib cib, NodeName node, Element history) {
     ImmutableMap<String, Element> known = SeenResult.resources(cib.nodeState(node));
     List<StatusEffect> effects = new ArrayList<>();
@@ -40,7 +40,10 @@ final class CleanedFailures {
     return effects;
   }
 
-  /** If a fail count was deleted, removes its failure too, or the next DC would count it again. */
+  /**
+   * After the deletion of a fail count, removes the failure from the history too. Otherwise the
+   * next DC would count the failure again.
+   */
   static Stream<StatusEffect> ofDeletedCount(Cib cib, NodeName node, String attribute) {
     return FailCountKey.ofCount(attribute).isEmpty()
         ? Stream.empty()
@@ -75,7 +78,7 @@ final class CleanedFailures {
         .equals(self.value());
   }
 
-  /** Has the executor forget a failure. Skips entries that a command or the controller made up. */
+  /** Has the executor forget a failure, unless a command or the controller wrote the entry. */
   private static Stream<StatusEffect> forget(SeenResult result) {
     Element entry = result.operation();
     return SeenResult.isFailureEntry(entry)
@@ -100,11 +103,7 @@ final class CleanedFailures {
             .toList());
   }
 
-  /**
-   * One {@code <lrm_resource>} of an executor's history, without the failure that was cleaned up.
-   *
-   * @param known the resource's history in the CIB
-   */
+  /** Like {@code without}, for one {@code <lrm_resource>} and its history in the CIB. */
   private static Element withoutIn(Element told, Optional<Element> known) {
     ImmutableList<Element> entries = known.map(Element::children).orElse(ImmutableList.of());
     if (entries.stream().anyMatch(SeenResult::isFailureEntry)) {

@@ -14,7 +14,7 @@ public enum EditPurpose {
   STATES(true),
   /** The expected state of a leaving node, which is written before the node is ordered to leave. */
   SHUTDOWN(true),
-  /** The ledger of operations. No plan waits for these edits: the DC has the newest entries. */
+  /** The ledger. No plan waits for these edits, because the DC plans with its copy in memory. */
   LEDGER(true),
   /** Other status entries that the DC keeps up to date. */
   UPKEEP(true);

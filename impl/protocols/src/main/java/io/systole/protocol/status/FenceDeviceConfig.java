@@ -34,7 +34,7 @@ public final class FenceDeviceConfig {
     Cib cib = status.cib();
     Optional<StatusState.Pushed> before =
         status.pushed().filter(pushed -> pushed.epoch().equals(due.epoch()));
-    // Before the first CIB the levels are unknown, which differs from having no levels.
+    // Send nothing before the first CIB: an empty list would mean that there are no levels.
     if (cib.equals(Cib.empty())
         || before
             .filter(pushed -> pushed.quorate() == due.quorate() && stillHolds(pushed, status, self))
@@ -70,9 +70,9 @@ public final class FenceDeviceConfig {
   }
 
   /**
-   * The devices for this node's fencer. A correction that waits for a fencing already counts, so
-   * that a survivor can fence its peer with it (ADR 40). The scheduler and the options stay with
-   * the acknowledged configuration.
+   * The devices for this node's fencer. They include changes that still wait for a fencing, so that
+   * a surviving node can fence its peer with a corrected device (ADR 40). The scheduler and the
+   * cluster options still use the acknowledged configuration.
    */
   static Element devices(StatusState status, NodeName self) {
     return devices(status.replica().held().orElse(status.cib()), status.cibAtSeconds(), self);
@@ -148,13 +148,16 @@ public final class FenceDeviceConfig {
         .anyMatch(entry -> new SeenResult(self, device, entry).leftItStarted());
   }
 
-  /** Adds the levels, with patterns and attributes resolved: a fencer knows no node attributes. */
+  /**
+   * Adds the fencing levels by node name. Levels that name a pattern or a node attribute are
+   * resolved here, because a fencer knows no node attributes.
+   */
   private static void addLevels(ResolvedConfiguration configuration, Element.Builder devices) {
     FencingTopology topology = FencingTopology.of(configuration.element());
     if (topology.isEmpty()) {
       return;
     }
-    // Configured nodes are added first, so that their spelling of the name stays the key.
+    // Names are compared ignoring case. Add configured nodes first, to keep their spelling.
     Map<String, Map<String, String>> targets = new TreeMap<>(Comparator.comparing(NodeName::key));
     for (NodeDefinition node : NodeDefinition.all(configuration.element())) {
       targets.put(

@@ -28,7 +28,6 @@ public final class HistoryEdits {
 
   private HistoryEdits() {}
 
-  /** The edit that adds the results of one operation to a node's history. */
   public static CibEdit add(String id, NodeName node, Element resource) {
     return inHistory(id, node, Element.of("lrm_resources").plus(resource));
   }
@@ -93,7 +92,7 @@ public final class HistoryEdits {
         .orElse(edit.equals(dropAll(old)) ? dropAll(id) : edit);
   }
 
-  /** The parts of an edit that {@link #inHistory} has made. */
+  /** The arguments with which {@link #inHistory} has built an edit. */
   private record Results(String id, NodeName node, Element resources) {
     static Optional<Results> of(CibEdit edit) {
       return edit instanceof CibEdit.Modify(_, Element state, _)
@@ -104,8 +103,8 @@ public final class HistoryEdits {
     }
 
     /**
-     * Whether an edit can be merged into this one: it is for the same node and other resources. Two
-     * elements for one resource would both be kept if the edit creates the node's history.
+     * Whether {@code edit} is for the same node and only for resources that are not {@code taken}.
+     * If a merged edit named a resource twice and created the history, the CIB would keep both.
      */
     boolean takes(CibEdit edit, Set<String> taken) {
       return of(edit)
@@ -134,8 +133,9 @@ public final class HistoryEdits {
   }
 
   /**
-   * Removes a resource's whole element from a node's history; the scheduler would keep asking to
-   * delete an empty one. Other nodes have an equal element, so the first edit marks this node's.
+   * Removes a resource's whole element from a node's history, because the scheduler would keep
+   * asking to delete an empty element. Other nodes have an equal element, so the first edit marks
+   * the right element, and the second edit deletes the marked one.
    */
   public static ImmutableList<CibEdit> drop(String id, NodeName node, String resource) {
     Element marked = Element.of("lrm_resource", "id", resource, "on_node", node.value());
@@ -206,8 +206,9 @@ public final class HistoryEdits {
   }
 
   /**
-   * Matches a resource's failure entry, and the entry of the failed monitor unless it was ordered
-   * again since. The monitor is then planned anew; its executor would only report a changed result.
+   * Matches a resource's failure entry, and the failed monitor's entry unless the monitor was
+   * ordered again since. Removing that entry makes the scheduler plan the monitor again. This is
+   * needed because the executor reports a running monitor only when its result changes.
    */
   static Predicate<Element> goesWithFailure(String resource, List<Element> entries) {
     Predicate<Element> isFailure = entry -> entry.id().equals(resource + "_last_failure_0");
@@ -215,7 +216,7 @@ public final class HistoryEdits {
     return isFailure.or(entry -> failure.filter(f -> outdates(f, entry)).isPresent());
   }
 
-  /** Whether the entry belongs to the monitor that failed. Only such ids equal an operation key. */
+  /** Whether the entry is the failed monitor's. Only a monitor has its operation key as id. */
   private static boolean outdates(Element failure, Element entry) {
     return entry.id().equals(failure.attribute("operation_key", ""))
         && SeenResult.callOf(entry) <= SeenResult.callOf(failure);

@@ -62,8 +62,8 @@ record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
   }
 
   /**
-   * Replaces this node's history. The histories of remote nodes are merged instead, so their
-   * pending entries have to be removed one by one.
+   * Replaces this node's history. The histories of its remote nodes are only merged, so each of
+   * their pending entries needs an edit that removes it.
    */
   private List<StatusEffect> replace(OrdersEffect.WriteHistory whole) {
     Element history = whole.history();
@@ -90,7 +90,7 @@ record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
       return results(
           ImmutableList.of(add(node, LrmHistory.pending(parsed, node, 1000 * nowSeconds))));
     } catch (XmlException e) {
-      // The executor refuses the same order, and reports the reason.
+      // Write no pending entry. The executor also refuses this order, and reports why.
       return List.of();
     }
   }
@@ -141,7 +141,6 @@ record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
     return edits.build();
   }
 
-  /** The node whose history gets the result of an order: this node, or a remote node. */
   private NodeName place(Optional<Order> order) {
     return order.map(Order::operation).flatMap(RemoteConnections::target).orElse(ids.self());
   }

@@ -30,7 +30,8 @@ final class LedgerEntries {
             action.attribute(META + "interval").flatMap(Values::strictNumber).orElse(0L),
             action.node().orElseThrow(),
             action.performer().orElseThrow());
-    // Keep no parameters of probes: they are most of a large plan, and no later plan needs them.
+    // Omit the parameters of probes: probes are most of a large plan, and no later plan needs their
+    // parameters.
     Map<String, String> given =
         action
             .element()

@@ -24,8 +24,8 @@ public final class LedgerTakeover {
       Cib cib, NodeIds ids, Set<NodeName> members, LedgerEntry intent) {
     LedgerEntry.Call call = intent.call();
     Optional<Element> history = history(cib, intent);
-    // If the status has lost a remote node's host, the remote node itself is named as performer. No
-    // member will report such an entry, so do not wait for one.
+    // If the CIB no longer names a remote node's host, the entry names the remote node itself as
+    // the node that runs the operation. No member will report that entry, so do not wait for it.
     boolean hostless = ids.isRemote(cib, call.performer());
     return new InheritedOperation(
         successOf(cib, intent),
@@ -40,7 +40,7 @@ public final class LedgerTakeover {
         showsActive(history));
   }
 
-  /** The nodes that were running operations and are down, although this DC has not fenced them. */
+  /** The nodes that have operations under way, but are down without a fencing by this DC. */
   public static List<NodeName> absentPerformers(
       StatusState status, List<LedgerEntry> underWay, Set<NodeName> members) {
     return underWay.stream()

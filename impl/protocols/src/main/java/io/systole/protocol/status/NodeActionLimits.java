@@ -15,16 +15,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The places of a node are how many operations it runs at once: {@code PCMK_node_action_limit}, or
- * else {@code node-action-limit}, or else two per processor. A member reports them in its history.
+ * Finds how many operations a node runs at once, called its places: {@code PCMK_node_action_limit},
+ * or else {@code node-action-limit}, or else two per processor. A member reports its limit in its
+ * history.
  */
 public final class NodeActionLimits {
   public static final String VARIABLE = "PCMK_node_action_limit";
 
-  /** The default places per processor. Agents spend more time waiting than computing. */
+  /** The default operation limit per processor. Agents wait more than they compute. */
   public static final int PER_PROCESSOR = 2;
 
-  /** The default places of a remote node, whose number of processors is unknown. */
+  /** The default operation limit of a remote node, whose number of processors is unknown. */
   public static final int OF_REMOTE_NODE = 8;
 
   static final ActionLimits NO_PLAN =
@@ -36,7 +37,7 @@ public final class NodeActionLimits {
           0,
           -1);
 
-  /** The places of a node whose processors are not known. */
+  /** The operation limit of a node that has not reported a limit. */
   public static final Places UNREPORTED = of(0, 2);
 
   private static final String OWN_LIMIT = "action-limit";
@@ -51,13 +52,12 @@ public final class NodeActionLimits {
         : new Places(PER_PROCESSOR * processors, false);
   }
 
-  /** Adds a node's places to its {@code <lrm_resources>}. */
   static Element writtenTo(Element history, Places places) {
     return history.with(
         places.withProbes() ? OWN_LIMIT : DEFAULT_LIMIT, Integer.toString(places.count()));
   }
 
-  /** The places that the members have reported. A member of an earlier release reports none. */
+  /** The operation limits that the members have reported. Earlier releases report none. */
   static ImmutableSortedMap<NodeName, Places> reported(Cib cib, Set<NodeName> members) {
     ImmutableSortedMap.Builder<NodeName, Places> all = ImmutableSortedMap.naturalOrder();
     for (NodeName node : members) {
@@ -69,7 +69,7 @@ public final class NodeActionLimits {
     return all.buildOrThrow();
   }
 
-  /** The places that a member has written to its {@code <lrm_resources>}. */
+  /** The operation limit that a member has written to its {@code <lrm_resources>}. */
   public static Optional<Places> reportedIn(Element history) {
     return read(history, OWN_LIMIT, true).or(() -> read(history, DEFAULT_LIMIT, false));
   }
@@ -80,7 +80,7 @@ public final class NodeActionLimits {
         .map(count -> new Places(count, own));
   }
 
-  /** A cluster node's operation limit. If an administrator has set it, probes count too. */
+  /** A cluster node's operation limit. Probes count only against a configured limit. */
   public static Places ofMember(Optional<Places> reported, int nodeActionLimit) {
     Places own = reported.orElse(UNREPORTED);
     return nodeActionLimit > 0 && !own.withProbes() ? new Places(nodeActionLimit, true) : own;

@@ -28,7 +28,7 @@ public record NodeIds(
     return find(cib, node, isMember(node));
   }
 
-  /** The id of a cluster node. If it once was a remote node, those entries are ignored. */
+  /** The id of a cluster node, ignoring entries from a time when it was a remote node. */
   String ofMember(Cib cib, NodeName node) {
     return find(cib, node, /* member= */ true);
   }
@@ -88,8 +88,8 @@ public record NodeIds(
   }
 
   /**
-   * Whether the element's node keeps its id from other nodes. It does while the engine knows it,
-   * and while it may run resources: if its state were lost, nobody would fence it.
+   * Whether no other node may take the id of {@code holder}. True while the engine knows the
+   * holder's node, or while that node may run resources: without its state, nobody would fence it.
    */
   private boolean keepsId(Element holder) {
     return isOfRemote(holder)

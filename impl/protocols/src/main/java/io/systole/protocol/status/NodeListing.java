@@ -24,7 +24,10 @@ final class NodeListing {
 
   private NodeListing() {}
 
-  /** The edits that list all members, and give each listed node the id of its state. */
+  /**
+   * The edits that add all members to the nodes section, and that make the id of each {@code
+   * <node>} match its {@code <node_state>}.
+   */
   static ImmutableList<CibEdit> entries(Cib cib, NodeIds ids, Set<NodeName> members) {
     Map<String, NodeName> owners = owners(cib, ids, members);
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
@@ -37,7 +40,7 @@ final class NodeListing {
               ? members.stream().anyMatch(member -> NodeIds.isOf(entry, member))
               : id.isEmpty() && owners.containsKey(entry.id());
       if (outdated) {
-        // Delete the entry, so that the node that takes its id does not inherit its attributes.
+        // Delete the entry, or the node that takes over its id would inherit its attributes.
         edits.add(new CibEdit.Delete(NODES, entry.withChildren(ImmutableList.of())));
       } else if (!NodeIds.isOfRemote(entry)) {
         listed.add(name);
@@ -66,8 +69,9 @@ final class NodeListing {
   }
 
   /**
-   * Returns the node that owns each id. Members keep their ids, and then listed nodes keep the ids
-   * of their states. Any other node of the engine receives a free id if its listed id is taken.
+   * Assigns the ids to nodes. Members choose first, and keep their ids. Then the other nodes of the
+   * nodes section keep the ids of their states. Last, a node of the engine whose id in the nodes
+   * section is taken receives a free id.
    */
   private static Map<String, NodeName> owners(Cib cib, NodeIds ids, Set<NodeName> members) {
     Map<String, NodeName> owners = new LinkedHashMap<>();

@@ -16,7 +16,6 @@ import java.util.function.Predicate;
 /** Reads the facts about nodes that the other machines need from the CIB and the attributes. */
 public record NodeReader(StatusState state) {
 
-  /** The attribute by which a node announces that it leaves. */
   static final String SHUTDOWN = "shutdown";
 
   public Expectations expectations() {

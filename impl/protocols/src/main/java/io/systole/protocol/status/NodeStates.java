@@ -46,8 +46,8 @@ final class NodeStates {
   }
 
   /**
-   * Marks a node as an expected member, unless the CIB already has an expected state for it. If the
-   * status was lost or never written, the scheduler would otherwise assume a clean shutdown.
+   * Marks a node as an expected member, unless the CIB has an expected state for the node. Without
+   * an expected state, as after a loss of the status, the scheduler assumes a clean shutdown.
    */
   static Optional<CibEdit> presumedMember(Cib cib, String id, NodeName node) {
     return cib.nodeState(node).filter(state -> state.has("expected")).isPresent()
@@ -110,13 +110,11 @@ final class NodeStates {
     return read.hasController() || read.isMember();
   }
 
-  /** The node that a {@code <node_state>} or {@code <node>} is about. */
   static Optional<NodeName> name(Element element) {
     String name = element.attribute("uname", "");
     return name.isEmpty() ? Optional.empty() : Optional.of(new NodeName(name));
   }
 
-  /** The states of remote and guest nodes, by name. */
   static Map<NodeName, Element> remote(Cib cib) {
     Map<NodeName, Element> states = new LinkedHashMap<>();
     for (Element state : cib.status().children()) {

@@ -29,13 +29,12 @@ import java.util.stream.Stream;
 /** Reads orders and the executor's answers, and builds the orders that the DC sends. */
 public record OrderReader(StatusState status, NodeName self) {
 
-  /** Builds an order from the fields of a message. */
   public static Order order(Epoch epoch, NodeName to, TransitionKey key, Element operation) {
     String admitted = meta(operation, OperationOrder.ADMITTED);
     Task task = taskOf(operation);
     boolean recurs = Values.integer(meta(operation, "CRM_meta_interval"), 0) != 0;
     boolean counted = admitted.equals("true");
-    // An older DC without a ledger would take a pending entry's removal for a cleanup.
+    // Show no pending entry to an older DC, which would mistake its removal for a cleanup.
     boolean shown =
         !admitted.isEmpty()
             && !recurs
@@ -82,7 +81,7 @@ public record OrderReader(StatusState status, NodeName self) {
             .noneMatch(primitive -> StatusHistories.agentOf(primitive).isFenceDevice());
   }
 
-  /** The operation of an order as this node's executor needs it. */
+  /** The order's {@code <rsc_op>}, plus the last call id if it concerns a remote node. */
   public Element forExecutor(Order order) {
     return RemoteNodeWriter.numbered(status.cib(), order.operation());
   }

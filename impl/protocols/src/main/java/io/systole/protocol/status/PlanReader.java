@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 /**
  * Reads the scheduler's answer, and the actions of a plan.
  *
- * @param graph the running plan; empty if it has ended with this action, which is never a fencing
+ * @param graph the running plan; empty if the plan has already ended with the action being read.
+ *     That is never so for a fencing
  * @param transition the number of the plan
  * @param coordinator the text that identifies the DC and its epoch in the keys of orders
  */
@@ -56,9 +57,9 @@ public record PlanReader(
   }
 
   /**
-   * Returns the delay until the next plan if nothing happens: until the graph's recheck time, and
-   * at most the cluster's recheck interval. The recheck time and the plan's time come from one
-   * clock, so a wrong clock does not matter.
+   * How long to wait before planning again if nothing happens: until the graph's recheck time, but
+   * at most the cluster's recheck interval. A wrong clock does no harm, because the delay is the
+   * difference of two times from the same clock.
    */
   private static Optional<Duration> recheckAfter(PlannerEffect.ReadPlan plan, OptionValues options)
       throws GraphException {

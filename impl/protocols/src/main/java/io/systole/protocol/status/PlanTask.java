@@ -8,7 +8,7 @@ import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.operations.OrderRequest;
 import java.util.Optional;
 
-/** An action of a plan, as the machine that carries it out needs it. */
+/** An action of a plan, converted from the graph for the machine that carries it out. */
 public sealed interface PlanTask {
 
   /**
@@ -27,7 +27,7 @@ public sealed interface PlanTask {
 
   record Shutdown(NodeName node) implements PlanTask {}
 
-  /** Remove ledger entries that are no longer needed; none for an ordinary pseudo action. */
+  /** Remove these ledger entries. An ordinary pseudo action is a release with no keys. */
   record Release(ImmutableList<TransitionKey> keys) implements PlanTask {}
 
   /** A change of the CIB. */

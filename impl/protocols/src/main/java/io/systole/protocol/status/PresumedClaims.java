@@ -21,14 +21,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Makes up claims for resources that a node may hold although no history shows it. A new DC needs
- * them because it may lack the last writes of the ledger. Probes end these claims.
+ * Creates claims for resources that a node may hold although no history shows them. A new DC needs
+ * such claims, because it may lack the last writes of the ledger. Probes end these claims.
  *
  * <p>Spec: {@code Forgotten}, {@code Arrivals} and {@code IsUnexpectedGuest} of ClaimReadings.
  */
 record PresumedClaims(Cib cib, long nowSeconds) {
 
-  /** An executor that has lost its journal may hold each resource that it has no result for. */
+  /** If a node's executor has lost its journal, claims each resource without a result there. */
   List<Claim> forgotten(Allowances allowed, Iterable<NodeName> nodes) {
     List<Claim> claims = new ArrayList<>();
     for (NodeName node : nodes) {
@@ -72,9 +72,9 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   }
 
   /**
-   * The unconnected guest nodes whose virtual machine was found, but is unknown to the stored
-   * ledger. If the virtual machine ran on a lost node, the stored ledger has dropped the guest's
-   * claims.
+   * The unconnected guest nodes whose virtual machine is in a history, but not in the CIB's ledger.
+   * Their claims may be missing: if the virtual machine ran on a lost node, the ledger dropped
+   * them.
    */
   List<NodeName> unexpectedGuests(ClaimContext around, List<Claim> found) {
     Set<String> unexpected = new TreeSet<>();
@@ -88,7 +88,7 @@ record PresumedClaims(Cib cib, long nowSeconds) {
 
   /**
    * Whether the resource can be on the node. A remote node can't run a resource that must start
-   * before its connection, and a guest node can't run another guest's virtual machine.
+   * before the node is connected. A guest node can't run another guest's virtual machine.
    */
   private static boolean mayBeOn(Allowances allowed, String id, NodeName node) {
     Set<String> first = allowed.awaited().get(Claim.spelling(node));
@@ -99,8 +99,8 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Whether the node is a bundle's container, which needs no presumed claims: its only resource is
-   * probed at each connection.
+   * Whether the node is a bundle's container. A container needs no presumed claims, because its
+   * only resource is probed whenever the container is connected.
    */
   private boolean isReplica(NodeName node) {
     return NodeDefinition.all(cib.configuration()).stream()

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads and writes the fencing of remote and guest nodes. These nodes come back without a new
- * epoch, so only the CIB records their fencing, until the next connection.
+ * Reads and writes whether a remote or guest node is fenced. These nodes return without a new
+ * epoch, so their fencing is recorded only in the CIB, until the node is connected again.
  */
 public final class RemoteFencing {
 
@@ -58,8 +58,8 @@ public final class RemoteFencing {
   }
 
   /**
-   * Whether the histories show that a lost remote node holds nothing. The node's host must be a
-   * member that has itself reported the lost connection, and each resource must be stopped there.
+   * Whether the histories show that a lost remote node holds no resource. Its host must be a member
+   * and have reported the lost connection, and all resources must be stopped on the remote node.
    */
   public static boolean showsNothing(Cib cib, NodeName node, Set<NodeName> members) {
     return cib.nodeState(node)

@@ -45,8 +45,8 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
   }
 
   /**
-   * The edits of a remote node's state that follow from a result of its connection resource. For a
-   * new connection, the result also has the node's claims, in a {@link #HISTORY}.
+   * Updates a remote node's state after an operation of its connection resource. For a new
+   * connection, {@code result} also lists the resources that the node holds, in a {@link #HISTORY}.
    *
    * @param effects receives the effect that purges a disconnected node's attributes
    */
@@ -62,7 +62,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         state.with("in_ccm", "true").with("node_fenced", "0").with(HOST, ids.self().value());
     Task task = new OperationRecord(done.get()).task();
     if (task == Task.START) {
-      // Erase the node's history to have all resources probed: anything may have happened there.
+      // Erase the history, so that all resources are probed: they may have changed meanwhile.
       return ImmutableList.<CibEdit>builder()
           .add(modify(up.with(STARTED_BY, done.get().attribute("transition-key", ""))))
           .add(HistoryEdits.dropAll(state.id()))
@@ -81,10 +81,10 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
   }
 
   /**
-   * The edits that bring the CIB up to date with an executor's whole history. A remote node's
-   * history is merged, because only the CIB has the operations from before the connection moved.
+   * Updates the remote nodes in the CIB from an executor's whole history. A remote node's history
+   * is merged, because the executor lacks the operations that ran through an earlier host.
    *
-   * @param effects the receiver of purges, and of the failures that the executor has to forget
+   * @param effects receives the effects that purge attributes or make the executor forget failures
    */
   ImmutableList<CibEdit> reconciled(Element told, Consumer<StatusEffect> effects) {
     ImmutableMap<String, Element> known = SeenResult.resources(cib.nodeState(ids.self()));
@@ -92,7 +92,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     for (Element connection : told.children("lrm_resource")) {
       nodeOf(connection)
-          // The executor may remember a connection to a node that has become a member since.
+          // Skip a former remote node that is a cluster member now.
           .filter(node -> !ids.isMember(node))
           .ifPresent(node -> {
             Optional<Element> history = Optional.ofNullable(remote.get(connection.id()));
@@ -135,14 +135,14 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
     return Lists.transform(resources, one -> HistoryEdits.add(ids.of(cib, node), node, one));
   }
 
-  /** Clears the fenced mark of a remote node that has run an agent, so a new loss is fenced. */
+  /** Unmarks a fenced remote node once an agent has run there, so that it can be fenced again. */
   Optional<CibEdit> alive(NodeName node, Element result) {
     return last(result)
         .filter(entry -> new OperationRecord(entry).isDone() && RemoteFencing.isFenced(cib, node))
         .map(_ -> modify(state(node).with("in_ccm", "true").with("node_fenced", "0")));
   }
 
-  /** Keeps the last results of active resources that get no probe when the history is erased. */
+  /** Restores the last result of each active resource that no probe would find again. */
   private List<CibEdit> unprobed(NodeName node) {
     return StoppedResources.activeWithoutProbe(cib, node).stream()
         .map(history ->
@@ -152,8 +152,8 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
   }
 
   /**
-   * Removes the entries of monitors and pending operations, which have ended with the old executor.
-   * The scheduler then plans them again.
+   * Removes the entries of a remote node's monitors and pending operations, so that the scheduler
+   * plans them again. These operations have ended with the executor that ran them before.
    */
   private List<CibEdit> ceased(NodeName node) {
     return SeenResult.of(node, cib.nodeState(node)).stream()
@@ -163,7 +163,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         .toList();
   }
 
-  /** Marks the node as down, unless this node has handed its connection over to another host. */
+  /** Marks a remote node as down, unless its connection has moved to another host. */
   private ImmutableList<CibEdit> disconnected(NodeName node, Consumer<StatusEffect> effects) {
     if (!isHost(node) || hasHandedOver(node)) {
       return ImmutableList.of();

@@ -73,8 +73,8 @@ public record ResultReader(StatusState status) {
   }
 
   /**
-   * The facts for judging a result. The running plan, or else the options, define whether a failed
-   * start or stop is fatal.
+   * The facts for counting a failure. The running plan defines whether a failed start or stop is
+   * fatal. Without a plan, {@code start-failure-is-fatal} applies, and a failed stop is fatal.
    */
   public ResultFacts facts(NodeName dc, Optional<TransitionGraph> plan) {
     return new ResultFacts(

@@ -109,7 +109,7 @@ final class RoundWriter {
     }
     for (Element state : cib.status().children(NodeState.TAG)) {
       NodeStates.name(state)
-          // Skip an absent node's state if a member with another name has taken over its id.
+          // Skip an absent node whose id now belongs to a member with another name.
           .filter(_ -> !taken.contains(state.id()))
           .filter(node -> !ids.members().contains(node) && !new NodeState(state).isRemote())
           .ifPresent(node -> {
@@ -121,7 +121,7 @@ final class RoundWriter {
           });
     }
     NodeStates.obstacle(cib, self, ids.self(), round.obstacle()).ifPresent(edits::add);
-    // A fenced node that was never seen has no state yet, and would be fenced again without one.
+    // Create a state for a node that was fenced but never seen, or it would be fenced again.
     standings.forEach((node, standing) -> {
       if (standing == Standing.FENCED
           && !ids.members().contains(node)
@@ -135,8 +135,9 @@ final class RoundWriter {
   }
 
   /**
-   * The edits for a node's standing. A node that takes no orders loses its attributes, above all
-   * {@code shutdown}: it may never finish one, and the scheduler would not fence it meanwhile.
+   * The edits that record a node's standing. A node that takes no orders loses its attributes,
+   * above all {@code shutdown}. The node may never finish that shutdown, and the scheduler would
+   * not fence the node while the attribute is set.
    */
   private static List<CibEdit> state(Cib cib, String id, NodeName node, Standing standing) {
     List<CibEdit> presumed = NodeStates.presumedMember(cib, id, node).stream().toList();
@@ -158,8 +159,8 @@ final class RoundWriter {
   }
 
   /**
-   * Whether to purge the node in the attribute managers: only if it was fenced or has shut down.
-   * Another node may work on in another partition, and the purge would hit it when they merge.
+   * Whether the attribute managers forget the node: only if it was fenced or has shut down. Any
+   * other absent node may run in another partition, and would lose its attributes at the merge.
    */
   private static boolean losesAttributes(Cib cib, Element state, NodeName node, Standing standing) {
     return standing == Standing.FENCED

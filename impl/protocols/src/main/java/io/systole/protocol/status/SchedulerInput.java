@@ -11,10 +11,10 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The DC's current ledger and quorum. The scheduler gets these, as the CIB's may be older.
+ * The DC's current ledger and quorum, which replace the CIB's older values for the scheduler.
  *
- * @param quorumLost whether a quorum was lost rather than not yet reached. Only then may the policy
- *     {@code fence} act
+ * @param quorumLost whether quorum was lost, as opposed to not reached yet. Only a lost quorum
+ *     triggers the no-quorum policy {@code fence}
  */
 public record SchedulerInput(
     Collection<LedgerEntry> entries, List<Claim> claims, boolean quorate, boolean quorumLost) {

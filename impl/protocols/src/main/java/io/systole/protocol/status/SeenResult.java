@@ -18,7 +18,6 @@ import java.util.Optional;
  */
 public record SeenResult(NodeName node, String resource, Element operation) {
 
-  /** All entries that a {@code <node_state>} has. */
   static ImmutableList<SeenResult> of(NodeName node, Optional<Element> state) {
     ImmutableList.Builder<SeenResult> results = ImmutableList.builder();
     Optional<Element> resources = state.flatMap(element -> element.at("lrm", "lrm_resources"));

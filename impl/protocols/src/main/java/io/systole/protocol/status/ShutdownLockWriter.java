@@ -26,10 +26,10 @@ final class ShutdownLockWriter {
   private ShutdownLockWriter() {}
 
   /**
-   * The result of an operation, with the shutdown lock set or cleared.
+   * Sets or clears the shutdown lock in the result of an operation.
    *
    * @param result an {@code <lrm_resource>}
-   * @param asked the lock that the operation's order has requested
+   * @param asked the lock's start time, if the operation's order has requested a lock
    * @param known the resource's history on the node, as the CIB has it
    */
   static Element written(Element result, Optional<String> asked, Optional<Element> known) {
@@ -41,8 +41,9 @@ final class ShutdownLockWriter {
   }
 
   /**
-   * Copies the CIB's shutdown locks into an executor's whole history, so they outlast a return. A
-   * locked resource that the executor has forgotten is added without entries, so it is probed.
+   * Copies the CIB's shutdown locks into an executor's whole history, so that the locks survive
+   * when the node rejoins. A locked resource that the executor has forgotten is added without
+   * entries, and is therefore probed.
    */
   static Element kept(Element history, Optional<Element> known) {
     ImmutableMap<String, Element> resources = SeenResult.resources(known);
@@ -60,7 +61,7 @@ final class ShutdownLockWriter {
             .toList());
   }
 
-  /** Whether a probe found the resource stopped. Such a probe after a return keeps the lock. */
+  /** Whether a probe found the resource stopped. That result does not end a lock. */
   private static boolean foundNothing(Element result) {
     return RemoteNodeWriter.last(result)
         .filter(entry ->

@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 /** Reads from the histories which node holds which resource. Spec: {@code ClaimReadings}. */
 public record SightingReader(Cib cib, long nowSeconds) {
 
-  /** The current state of a resource on a node, if the resource can have a claim. */
+  /** The ledger's event with a resource's role on a node; empty if it can't have a claim. */
   public Optional<LedgerEvent> seen(NodeName node, String resource, Optional<TransitionKey> key) {
     return SeenResult.resource(cib.nodeState(node), resource)
         .flatMap(history -> sighting(node, history))
         .map(sighting -> new LedgerEvent.ResourceSeen(sighting, key));
   }
 
-  /** The claims that remote nodes reported when they connected, where no result exists yet. */
+  /** The resources that remote nodes reported when connecting, and that have no result yet. */
   public List<LedgerEvent> reported() {
     return NodeStates.remote(cib).values().stream()
         .flatMap(state -> sightings(state, history -> history.children().isEmpty()))
@@ -37,8 +37,8 @@ public record SightingReader(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Claims on single resources that replace the wildcard claim {@code *} of a remote node which has
-   * connected without its journal.
+   * Replaces the wildcard claim {@code *} of a remote node that has connected without its journal:
+   * returns one event for each resource that the node may hold.
    */
   public List<LedgerEvent> unreported(Claims claims, Allowances allowed) {
     List<NodeName> heard =

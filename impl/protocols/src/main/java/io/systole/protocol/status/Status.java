@@ -129,8 +129,8 @@ public record Status(
     Cib after = changed.cib();
     NodeIds ids = changed.ids();
     draft.set(draft.state().holding(after, changed.nowSeconds()));
-    // Results may be queued before this node has the cluster's CIB. Their node id may belong to
-    // another node there, so give them this node's new id.
+    // Results may have been queued before this node received the cluster's CIB. In that CIB, this
+    // node's old id may belong to another node, so give the results the new id.
     if (changed.editsWait()
         && !draft.state().replica().synchronised()
         && !ids.ofMember(before, self).equals(ids.ofMember(after, self))) {
@@ -189,7 +189,7 @@ public record Status(
       draft.emit(
           new StatusEffect.Plan(new PlannerEvent.AttributeSeen(new NodeAttribute(node, name))));
     }
-    // Restore a changed fault attribute: the DC purges those of a node that seems down.
+    // Restore this node's fault attributes, which the DC purges if the node seems down.
     if (node.equals(self) && FaultAttributes.wanted(draft.state()).containsKey(name)) {
       reportFaults(draft);
     }
@@ -201,7 +201,6 @@ public record Status(
     }
   }
 
-  /** Forgets the state that came from the lost daemon, or that was sent to it. */
   private void lost(Draft<StatusState, StatusEffect> draft, Service daemon) {
     switch (daemon) {
       case CIB -> replicaChanged(draft, StatusState.Replica.ABSENT);

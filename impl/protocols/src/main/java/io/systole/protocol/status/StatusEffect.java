@@ -24,7 +24,7 @@ public sealed interface StatusEffect {
     return new Propose(EditPurpose.UPKEEP, "", edits);
   }
 
-  /** Propose results of this node's executor. With {@code further}, they may wait for more. */
+  /** Propose the executor's results. If {@code further} is present, they may be batched. */
   record ProposeResults(ImmutableList<CibEdit> edits, Optional<FurtherResults> further)
       implements StatusEffect {}
 

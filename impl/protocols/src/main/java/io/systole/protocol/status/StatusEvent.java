@@ -26,11 +26,12 @@ public sealed interface StatusEvent {
   /**
    * The CIB manager has sent a new CIB.
    *
-   * @param confirmed whether this node has completed its join. Before that, the CIB may come from
-   *     another partition, which has never seen this node's results
+   * @param confirmed whether this node has completed its join. Until the join is complete, the CIB
+   *     may come from another partition, and lack this node's results
    * @param editsWait whether edits of this node wait to be proposed
    * @param members the members of the round, if this node is its DC
-   * @param expected the known causes of changes; only on a DC whose members' states are in the CIB
+   * @param expected the DC's own work in progress; present only on a DC that has written its
+   *     members' states into the CIB
    */
   record CibChanged(
       Cib cib,
@@ -57,7 +58,7 @@ public sealed interface StatusEvent {
   record ReplicaChanged(boolean synchronised) implements StatusEvent {}
 
   /**
-   * The set of changes that wait for a fencing has changed.
+   * The list of configuration changes that wait for a fencing is different now.
    *
    * @param cib the configuration as it would be after the waiting changes
    * @param fencer the event that sends the devices, if the fencer accepts devices now
@@ -90,7 +91,7 @@ public sealed interface StatusEvent {
 
   record DaemonLost(Service daemon) implements StatusEvent {}
 
-  /** A fencing has ended at this time. */
+  /** The current time, taken from the end of a fencing. */
   record TimeSeen(long nowSeconds) implements StatusEvent {}
 
   // From the other machines.

@@ -61,12 +61,12 @@ public record StatusState(
   }
 
   /**
-   * The devices that were sent to the fencer.
+   * The fence devices that were last sent to the fencer.
    *
    * @param from the CIB in which the devices were last looked up
    * @param atSeconds the time for which the CIB's rules were evaluated
-   * @param quorate whether this node had quorum, without which it has no watchdog device
-   * @param dated whether the configuration has a rule about the time
+   * @param quorate whether this node had quorum; only then does the fencer get the watchdog device
+   * @param dated whether the configuration has a rule that depends on the time
    */
   public record Pushed(
       Epoch epoch, Cib from, long atSeconds, boolean quorate, boolean dated, Devices devices) {}

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Decides whether a history proves that nothing runs on a node. An unclear history does not. */
+/** Decides whether a history proves that nothing runs on a node. In doubt, the answer is no. */
 final class StoppedResources {
   private static final String DISCOVERY = "resource-discovery";
 
@@ -28,8 +28,8 @@ final class StoppedResources {
   private StoppedResources() {}
 
   /**
-   * Whether all resources are stopped on a remote node. One without a history passes only if
-   * constraints keep it from being probed and from running there.
+   * Whether all resources are stopped on a remote node. A resource without a history counts as
+   * stopped only if constraints forbid both probing and running it on the node.
    */
   static boolean areAllOn(Cib cib, NodeName node) {
     Map<String, Element> history = SeenResult.resources(cib.nodeState(node));
@@ -38,7 +38,7 @@ final class StoppedResources {
             .allMatch(resource -> history.containsKey(resource.id()));
   }
 
-  /** The histories of a node's active resources that get no probe, for example deleted ones. */
+  /** The histories of a node's active resources that no probe finds, such as deleted ones. */
   static List<Element> activeWithoutProbe(Cib cib, NodeName node) {
     List<Element> active =
         SeenResult.resources(cib.nodeState(node)).values().stream()
@@ -73,7 +73,10 @@ final class StoppedResources {
         .filter(StoppedResources::mayRunThere);
   }
 
-  /** The resources not probed on a node. Reads only constraints for one resource and one node. */
+  /**
+   * The resources that are not probed on a node. Only location constraints that name one resource
+   * and one node are evaluated.
+   */
   private static Set<String> unprobed(Cib cib, NodeName node, Predicate<Element> trusted) {
     Set<String> resources = new TreeSet<>();
     cib.section(CibSection.RESOURCES).children().stream()
@@ -117,9 +120,9 @@ final class StoppedResources {
   }
 
   /**
-   * Whether an executor's history has a resource that may be active: one whose last operation is
-   * neither a stop that succeeded nor a probe that found nothing. Fence devices do not count: a
-   * node holds nothing of theirs.
+   * Whether an executor's history has a resource that may be active. A resource is inactive only if
+   * its last operation is a successful stop, or a probe that found nothing. Fence devices are
+   * ignored, because a started device holds nothing on the node.
    */
   static boolean anyMayBeActive(Element history) {
     return history.children("lrm_resource").stream()

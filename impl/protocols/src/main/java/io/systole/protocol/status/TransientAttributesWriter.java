@@ -36,7 +36,7 @@ final class TransientAttributesWriter {
     return edits.build();
   }
 
-  /** The remote nodes with attributes in the CIB or the attribute manager. Most have none. */
+  /** The remote nodes that have attributes, in the CIB or in the attribute manager. */
   static Set<NodeName> remoteWithAttributes(Cib cib, Set<NodeName> wanted) {
     Set<NodeName> nodes = new TreeSet<>();
     Stream.concat(
@@ -64,8 +64,8 @@ final class TransientAttributesWriter {
         } else if (wanted.containsKey(name) && pair.element().id().equals(pairId(id, name))) {
           wrong.add(name);
         } else {
-          // Delete an unwanted pair, or one from a command: its id differs, so no merge replaces
-          // it.
+          // Delete a pair that is unwanted, or that a command has written under another id. An
+          // update would not replace a pair with another id.
           edits.add(
               new CibEdit.Delete("status", Element.of(NvPair.TAG, "id", pair.element().id())));
         }
@@ -79,7 +79,6 @@ final class TransientAttributesWriter {
     return edits.build();
   }
 
-  /** The first {@code <instance_attributes>} and the first {@code <utilization>} of a state. */
   private static List<Element> sets(Optional<Element> state) {
     return Stream.of("instance_attributes", "utilization")
         .flatMap(set -> state.flatMap(it -> it.at(NodeState.TRANSIENT, set)).stream())

@@ -23,8 +23,8 @@ import java.util.TreeMap;
 
 /**
  * Reads and writes the node attributes that describe each node's watchdog. A node reports its
- * watchdog in transient attributes. The DC copies them into the configuration, because the
- * transient attributes of a lost node are gone just when they are needed.
+ * watchdog in transient attributes. The DC copies these into the configuration, because they are
+ * needed to fence a lost node, and a lost node's transient attributes are gone.
  */
 final class WatchdogAttributes {
 
@@ -79,7 +79,8 @@ final class WatchdogAttributes {
         edits.add(record(ids.of(status.cib(), node), node, RESET_TIME, resetTime));
       }
     });
-    // Count refused watchdogs too. Without the option, the scheduler would manage no resource.
+    // A watchdog counts even if it is refused for fencing: without have-watchdog, the scheduler
+    // would manage no resource.
     boolean any =
         timeouts.values().stream()
             .anyMatch(
@@ -99,7 +100,6 @@ final class WatchdogAttributes {
         true);
   }
 
-  /** The value of a node attribute in the configuration, by node. */
   private static ImmutableSortedMap<NodeName, String> recorded(StatusState status, String name) {
     TreeMap<NodeName, String> recorded = new TreeMap<>();
     for (Element node : status.cib().section(CibSection.NODES).children("node")) {

@@ -10,9 +10,9 @@ import io.systole.kernel.Step;
 import java.util.function.UnaryOperator;
 
 /**
- * Counts the fencings of each node since the node last worked, however long the fencings take. A
- * node has not worked between two fencings if it did not join, or if it failed to stop a resource
- * that never ran there meanwhile. Spec: {@code StreaksNode}.
+ * Counts how often each node was fenced since it last worked, regardless of time. Between two
+ * fencings, a node counts as not having worked in two cases: it did not join, or it failed to stop
+ * a resource that was not active there in that period. Spec: {@code StreaksNode}.
  */
 public final class Streaks implements Machine<Streaks.State, Streaks.Event, Streaks.Effect> {
 
@@ -31,8 +31,8 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
    * The consecutive fencings of a node, and its activity since the last fencing.
    *
    * @param ran the resources that have been active since the last fencing
-   * @param worked whether the node's last history shows that the node has worked. The value
-   *     outlasts the erasure of that history
+   * @param worked whether the node's last history showed that the node has worked; kept when the
+   *     history is erased
    */
   public record Streak(
       int length, String finished, ImmutableSortedSet<String> ran, boolean worked) {}
@@ -44,7 +44,8 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
   /**
    * A fencing that the cluster has requested has succeeded.
    *
-   * @param finished the end time. Requests that one reset has answered share it, and count once
+   * @param finished when the fencing ended. Events with the same time stem from one reset, and
+   *     count once
    */
   public record Fenced(NodeName node, String finished) implements Event {}
 
@@ -65,7 +66,7 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
     return switch (event) {
       case Fenced fenced -> fenced(state, fenced);
       case HistoryChanged changed -> change(state, changed.node(), last -> after(last, changed));
-      // Forget what ran: the old history may have been reported once more after the fencing.
+      // Forget the resources that ran: they may come from a history older than the fencing.
       case HistoryErased(NodeName node) ->
           change(
               state,

@@ -16,9 +16,9 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The status of the actions that have begun, by id. The object is immutable, and equal to any map
- * with the same entries. With its indexes, the cost of a change depends on the action's number of
- * links, not on the size of the graph.
+ * The status of each action that has begun, by action id. The object is immutable, and equal to any
+ * map with the same entries. Indexes make the cost of an update depend only on the number of the
+ * action's orderings, not on the size of the graph.
  */
 public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionStatus> {
   private final Wiring wiring;
@@ -26,8 +26,8 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
   private final Indexes indexes;
 
   /**
-   * The four kinds of synapses. A point ends at once; a reporting synapse only notifies of finished
-   * work.
+   * The four kinds of synapses. {@code POINT} actions end at once, and {@code WORK} actions take
+   * time. The {@code REPORTING} kinds only send notifications about finished actions.
    */
   enum Lane {
     POINT,
@@ -51,7 +51,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
     }
   }
 
-  /** By action id, the positions in the graph of its own synapse and of those that wait for it. */
+  /** By action id, the positions of the action's synapse and of the synapses that wait for it. */
   private record Wiring(
       List<Synapse> synapses,
       ImmutableListMultimap<Integer, Integer> places,
@@ -70,9 +70,9 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
   /**
    * The indexes derived from the statuses.
    *
-   * @param ready the ranks of the synapses that have all inputs and have not begun
-   * @param arrived by the position of a synapse, how many of its inputs are confirmed
-   * @param foreign whether an action has begun that the graph lacks
+   * @param ready the sort keys of the synapses that have all inputs and have not begun
+   * @param arrived for each synapse's position, how many inputs of the synapse are confirmed
+   * @param foreign whether an action has begun that is not in the graph
    * @param early whether an action has begun without all its inputs
    */
   private record Indexes(
@@ -89,7 +89,6 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
     this.indexes = indexes;
   }
 
-  /** The statuses before any action has begun. */
   static ActionStatuses of(TransitionGraph graph) {
     ImmutableListMultimap.Builder<Integer, Integer> places = ImmutableListMultimap.builder();
     ImmutableListMultimap.Builder<Integer, Integer> followers = ImmutableListMultimap.builder();
@@ -157,7 +156,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
     return actions.stream().allMatch(id -> status.get(id) == ActionStatus.CONFIRMED);
   }
 
-  /** The position of the lane's next ready synapse, at or after {@code from}. */
+  /** The position of the first ready synapse of this kind, at or after {@code from}. */
   OptionalInt nextReady(Lane lane, int from) {
     Integer rank = indexes.ready.ceiling(wiring.rank(lane, from));
     return rank != null && rank < wiring.rank(lane, wiring.synapses.size())
@@ -165,7 +164,6 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
         : OptionalInt.empty();
   }
 
-  /** The actions that have begun and not ended. */
   SortedSet<Integer> started() {
     return indexes.started;
   }

@@ -45,7 +45,6 @@ final class ReadyActions {
     return fired.build();
   }
 
-  /** Each action's status after {@link #fire}. */
   ActionStatuses status() {
     return status;
   }

@@ -28,7 +28,7 @@ public final class Transition
     };
   }
 
-  /** Spec: Transition!Start. */
+  /** Begins the actions that need no input. Spec: Transition!Start. */
   private static Step<TransitionState, TransitionEffect> started(
       TransitionState state, TransitionGraph graph) {
     if (state.run().isPresent()) {
@@ -38,7 +38,7 @@ public final class Transition
     return goOn(next, TransitionRun.of(graph), ImmutableList.of());
   }
 
-  /** Spec: Transition!EndAction. */
+  /** Confirms or fails an action, and begins the next ones. Spec: Transition!EndAction. */
   private static Step<TransitionState, TransitionEffect> ended(
       TransitionState state, TransitionEvent.ActionEnded ended) {
     Optional<TransitionRefusal> refusal = notUnderWay(state, ended.transition(), ended.action());
@@ -47,7 +47,7 @@ public final class Transition
         : conclude(state, ended.action(), ended.succeeded(), "failed");
   }
 
-  /** Spec: Transition!ActionOverdue. */
+  /** Fails an action that has not ended in time. Spec: Transition!ActionOverdue. */
   private static Step<TransitionState, TransitionEffect> overdue(
       TransitionState state, TransitionEvent.ActionOverdue overdue) {
     Optional<TransitionRefusal> refusal =
@@ -85,7 +85,7 @@ public final class Transition
         ImmutableList.of(new TransitionEffect.CancelActionTimer(state.number(), id)));
   }
 
-  /** Spec: Transition!Abort. */
+  /** Ends the transition once its running actions have ended. Spec: Transition!Abort. */
   private static Step<TransitionState, TransitionEffect> aborted(
       TransitionState state, String reason) {
     if (state.run().isEmpty()) {
@@ -97,7 +97,7 @@ public final class Transition
         : goOn(state, run.ending(TransitionOutcome.ABORTED, reason), ImmutableList.of());
   }
 
-  /** Spec: Transition!Drop. */
+  /** Forgets the transition at once, and cancels its timers. Spec: Transition!Drop. */
   private static Step<TransitionState, TransitionEffect> dropped(TransitionState state) {
     if (state.run().isEmpty()) {
       return Step.refuse(state, TransitionRefusal.NOT_RUNNING);

@@ -3,7 +3,7 @@ package io.systole.protocol.transition;
 import io.systole.cib.graph.GraphAction;
 import java.time.Duration;
 
-/** The commands of a transition to its shell. */
+/** The outputs of the machine that carries out a transition. */
 public sealed interface TransitionEffect {
 
   /** Perform an action. Unless it ends at once, {@link TransitionEvent.ActionEnded} follows. */
