@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  * @param action {@code start}, {@code monitor}, ...
  * @param parameters the agent's variables {@code OCF_RESKEY_*}, including {@code CRM_meta_*}
  * @param limits the timeout, and the amount of output that is kept
- * @param mark the value of the variable {@link #MARK}, or empty for none. It identifies the call's
- *     processes after the process that started them has ended
+ * @param mark the value of the variable {@link #MARK}, or empty for none. The variable identifies
+ *     the agent's processes even after their parent has ended
  */
 public record AgentCall(
     AgentName agent,

@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The variables that agents of all kinds have under Pacemaker. docs/reference/agent-environment.md
- * explains each difference.
+ * The environment variables that all kinds of agent receive, modelled on Pacemaker's. The
+ * differences from Pacemaker are in docs/reference/agent-environment.md.
  */
 final class AgentEnvironment {
 
@@ -37,8 +37,8 @@ final class AgentEnvironment {
   }
 
   /**
-   * The environment of fence agents. With exactly this value of {@code PCMK_service}, their library
-   * switches off its built-in timeouts.
+   * The environment of fence agents. The fence-agents library switches off its built-in timeouts
+   * only if {@code PCMK_service} is {@code pacemaker-fenced}.
    */
   static ImmutableSortedMap<String, String> ofFenceAgents(AgentSettings settings) {
     return with(ImmutableSortedMap.of("PCMK_service", "pacemaker-fenced"), settings);

@@ -15,9 +15,9 @@ import java.util.Optional;
 
 /**
  * The file to which the agent of one resource logs ({@code HA_LOGFILE}). Unlike standard error, a
- * file stays writable for a child that the agent leaves behind, and is not captured by {@code
- * 2>&1}. After each operation the lines move into the operation's result, from where they reach the
- * node's log without secrets.
+ * file stays writable for a background process of the agent, and is not captured by {@code 2>&1}.
+ * After each operation, the logged lines are moved into the operation's result. They then appear in
+ * the node's log, with secrets hidden.
  */
 public final class AgentLogFile {
   static final String VARIABLE = "HA_LOGFILE";

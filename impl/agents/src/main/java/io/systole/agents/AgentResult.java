@@ -34,7 +34,6 @@ public record AgentResult(
     this(status, exitCode, reason, output, errors, took, "");
   }
 
-  /** A result of an agent that never ran. */
   public static AgentResult notRun(OperationStatus status, OcfExitCode exitCode, String reason) {
     return new AgentResult(
         status, exitCode.code(), reason, Output.NONE, Output.NONE, Duration.ZERO);
@@ -68,8 +67,8 @@ public record AgentResult(
   }
 
   /**
-   * Adds a reason to a failed result. Most agents give no exit reason, so the last line of standard
-   * error is used. After a timeout, that line shows how far the agent came.
+   * Uses the last line of standard error as the reason of a failure, since most agents give no exit
+   * reason. After a timeout, the line is appended to the reason to show how far the agent came.
    */
   public AgentResult explained() {
     String last = PlainText.line(AgentResults.message(errors.lastLine()));

@@ -77,7 +77,6 @@ public final class AgentRunner {
         .map(_ -> UnitName.of(agent.type(), false).toString());
   }
 
-  /** Runs an operation to its end. */
   public AgentResult run(AgentCall call) {
     return start(call).result().join();
   }

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * The time for which an agent has waited for the cluster. It does not count against the agent's
- * timeout. Pauses may overlap. Safe to use from any thread.
+ * The pauses of an agent's timeout: the time for which the agent waits for the cluster does not
+ * count against the timeout. Pauses may overlap. Safe to use from any thread.
  */
 public final class AgentTimeoutPauses {
 

@@ -60,7 +60,7 @@ public record Command(
     }
   }
 
-  /** Optional diagnosis and cleanup for a command. Each is done only on request. */
+  /** Extra steps of diagnosis and cleanup that a caller can request for a command. */
   public enum Care {
     /** At the timeout, the command's processes are described before they are killed. */
     EXPLAIN,

@@ -20,15 +20,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Runs programs, each in a session and process group of its own, so that a program and all that it
- * started can be killed as one.
+ * Runs each program in a new session and process group, so that the program and its child processes
+ * can be killed together.
  *
- * <p>A program ends when its first process ends: what it left running in the background is not
- * waited for, even if it keeps the output open. Safe to use from any thread.
+ * <p>A run ends when the program's first process ends. The runner does not wait for background
+ * processes, even if they keep the output open. Safe to use from any thread.
  */
 public final class CommandRunner {
 
-  /** Makes the program the leader of a new session; its process id is then the group's. */
+  /** Runs a program in a new session, so that the process group's id is the program's pid. */
   private static final String SETSID = "/usr/bin/setsid";
 
   /** The search path of agents, unless their configured environment has another. */
@@ -106,7 +106,6 @@ public final class CommandRunner {
     return run;
   }
 
-  /** Runs a command to its end. */
   public CommandResult run(Command command) {
     return start(command).result().join();
   }
@@ -115,8 +114,8 @@ public final class CommandRunner {
     long started = nanos.getAsLong();
     try {
       Optional<Process> spawned = direct ? launch.startDirectly() : Optional.empty();
-      // Without posix_spawn, or after its failure, setsid starts the program. It also runs a script
-      // without #!, and prints why a start has failed.
+      // If posix_spawn is not used or has failed, start the program through setsid. setsid can also
+      // run a script without #!, and prints why a start has failed.
       Process process = spawned.isPresent() ? spawned.get() : builder(launch.command).start();
       run.started(process);
       return carryOut(launch.command, run, process, started);

@@ -24,7 +24,6 @@ public enum FenceAction {
     this.value = value;
   }
 
-  /** The action that is called {@code value}. */
   public static Optional<FenceAction> of(String value) {
     for (FenceAction known : values()) {
       if (known.value.equals(value)) {

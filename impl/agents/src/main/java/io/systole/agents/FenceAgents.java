@@ -55,7 +55,7 @@ public final class FenceAgents {
 
   private static final String NODE_ID = "nodeid";
 
-  /** A parameter value that the cluster replaces with the target. */
+  /** A parameter with this value, such as {@code port=dynamic}, is set to the node to fence. */
   private static final String DYNAMIC = "dynamic";
 
   /** Device parameters that the cluster reads, and that are not passed to the agent. */
@@ -202,7 +202,6 @@ public final class FenceAgents {
     return new AgentRun(attempts.begin(), attempts::cancel);
   }
 
-  /** Runs a fence agent to its end. */
   public AgentResult run(FenceCall call) {
     return start(call).result().join();
   }
@@ -343,9 +342,9 @@ public final class FenceAgents {
   }
 
   /**
-   * The parameter that passes the target to the agent, beside {@code nodename}. There is none if
-   * the administrator has disabled it, if the agent has no such parameter, or if the device is
-   * configured with its outlet.
+   * The parameter, such as {@code plug}, that passes the target node to the agent in addition to
+   * {@code nodename}. Empty if {@code pcmk_host_argument} is {@code none}, if the agent has no
+   * parameter for an outlet, or if the device is configured with a fixed outlet.
    */
   private Optional<String> hostArgument(FenceDevice device) {
     String configured = device.parameters().get(HOST_ARGUMENT);

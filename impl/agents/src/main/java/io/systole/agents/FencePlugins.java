@@ -77,8 +77,8 @@ final class FencePlugins {
   }
 
   /**
-   * Adds the actions of a fence agent to a plugin's metadata. Removes {@code status}, which in a
-   * plugin reports the state of the device and not the power of a node.
+   * Adds the actions of a fence agent to a plugin's metadata. Removes the action {@code status},
+   * since a plugin answers it with the device's health and not with a node's power.
    */
   static Element withFenceActions(Element metadata) {
     Stream<Element> own =
@@ -131,9 +131,9 @@ final class FencePlugins {
   }
 
   /**
-   * The arguments that check the device itself. A check for a node is refused, unless the
-   * administrator has set {@code pcmk_host_check=status}. Most plugins switch one fixed machine,
-   * whatever node is named. If a healthy device counted as able to fence any node, it would reset
+   * The arguments that check the device's health. Asking for a node's status is refused unless
+   * {@code pcmk_host_check=status} is set, because the health would be taken for "can fence this
+   * node". Most plugins switch one fixed machine whatever node is named, so they would then reset
    * the wrong machine and report success.
    */
   private static ImmutableList<String> status(FenceCall call) {

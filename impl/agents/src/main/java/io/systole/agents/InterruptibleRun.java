@@ -20,14 +20,9 @@ final class InterruptibleRun {
 
   private InterruptibleRun() {}
 
-  /** The task that the thread runs. */
   @FunctionalInterface
   interface Work {
-    /**
-     * Carries the operation out.
-     *
-     * @param isOver whether the operation was cancelled or has timed out
-     */
+    /** Runs the operation; {@code isOver} turns true after a cancellation or the timeout. */
     AgentResult carryOut(BooleanSupplier isOver) throws InterruptedException;
   }
 

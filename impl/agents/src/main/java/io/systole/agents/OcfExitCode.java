@@ -35,7 +35,6 @@ public enum OcfExitCode {
     return Optional.empty();
   }
 
-  /** A readable description of an exit code. */
   public static String describe(int code) {
     return of(code).map(OcfExitCode::meaning).orElse("unknown exit code " + code);
   }

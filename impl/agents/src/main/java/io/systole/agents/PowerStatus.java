@@ -8,7 +8,7 @@ public enum PowerStatus {
   UNCONFIRMED,
   FAILED;
 
-  /** The fence agents' library prints this line whenever it has found the power off. */
+  /** The line that the fence-agents library prints whenever a target's power is off. */
   public static final String OFF_LINE = "Status: OFF";
 
   /** The exit code for "off". Wrong arguments and shell syntax errors also exit with 2. */

@@ -94,11 +94,11 @@ public final class ProcessGroups {
   }
 
   /**
-   * Kills every process that has {@code name} with one of {@code values} in the environment with
-   * which it was started, until none is left.
+   * Kills all processes that were started with the environment variable {@code name} set to one of
+   * {@code values}, and repeats until none is left.
    *
-   * @return how many were found
-   * @throws IOException if some remain, or if {@code /proc} cannot be read
+   * @return how many processes were found
+   * @throws IOException if processes survive, or if {@code /proc} cannot be read
    */
   public int killMarked(String name, ImmutableSet<String> values) throws IOException {
     if (values.isEmpty()) {
@@ -118,7 +118,6 @@ public final class ProcessGroups {
     return killed.size();
   }
 
-  /** Finds living processes. */
   @FunctionalInterface
   interface Search {
     Collection<ProcessHandle> find() throws IOException;
@@ -151,8 +150,8 @@ public final class ProcessGroups {
   }
 
   /**
-   * Whether a process has released all its resources. A dying process loses its environment before
-   * its files, and a zombie holds nothing. The first thread may die long before the others.
+   * Whether a process has released its files and memory. An empty environment is no proof, since
+   * the files are closed later. A zombie counts as gone only when its other threads have ended too.
    */
   private static boolean isGone(ProcessHandle process) {
     if (!process.isAlive()) {
@@ -186,7 +185,6 @@ public final class ProcessGroups {
     return "";
   }
 
-  /** A thread's environment; empty if the thread has ended or belongs to another user. */
   private static String environ(Path thread) {
     try {
       return new String(Files.readAllBytes(thread.resolve("environ")), StandardCharsets.UTF_8);

@@ -12,9 +12,9 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * Keeps a started program from inheriting the daemons' priority, OOM protection and raised limits.
  *
- * <p>Neither the JDK nor {@code posix_spawn} can reset these between fork and exec, and after the
- * exec it would be too late. So a chain of system programs resets them, and each executes the next.
- * A shell would need fewer programs, but drops variables with a dash in their name.
+ * <p>Neither the JDK nor {@code posix_spawn} can reset these settings between fork and exec, and
+ * after the exec it would be too late. So the command line gets a prefix such as {@code nice ...
+ * prlimit ...}. A shell could replace this chain, but drops variables with a dash in their name.
  */
 final class ProcessLimitsReset {
   /** The variable in which the launchers save the limit of open files before the JVM raises it. */

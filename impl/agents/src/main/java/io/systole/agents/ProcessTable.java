@@ -85,7 +85,7 @@ final class ProcessTable {
             children.put(row.status.parent(), row);
           });
     } catch (IOException notOurs) {
-      // Skip it. This user can read all processes that it has started, so it is no agent's.
+      // An unreadable process is no agent's: this user can read all processes that it has started.
     }
   }
 

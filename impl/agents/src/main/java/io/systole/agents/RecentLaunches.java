@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 final class RecentLaunches {
 
   /**
-   * The cache's size. On a node with more monitors, the JIT soon compiles the code that prepares a
-   * command, so that a cache miss costs little.
+   * The most commands in the cache. On a node with more monitors, a cache miss costs little,
+   * because the JIT compiler soon optimises the code that prepares commands.
    */
   static final int MAX_COUNT = 128;
 

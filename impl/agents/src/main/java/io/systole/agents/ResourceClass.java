@@ -25,7 +25,6 @@ public enum ResourceClass {
     this.value = value;
   }
 
-  /** The class that the CIB calls {@code value}. */
   public static Optional<ResourceClass> of(String value) {
     for (ResourceClass known : values()) {
       if (known.value.equals(value)) {

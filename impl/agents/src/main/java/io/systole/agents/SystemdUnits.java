@@ -147,7 +147,7 @@ final class SystemdUnits {
     }
   }
 
-  /** Whether Systole's own unit is stopping. The node may still be ordered to start a resource. */
+  /** Whether Systole's own unit is stopping. Orders to start resources can arrive even then. */
   private static boolean isManagerStopping(Systemd systemd) throws SystemdException {
     for (String manager : UnitDropIn.MANAGERS) {
       if (systemd.state(manager).active().equals("deactivating")) {

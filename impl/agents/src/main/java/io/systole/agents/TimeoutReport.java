@@ -167,7 +167,6 @@ final class TimeoutReport {
     return process.status().state() == 'D';
   }
 
-  /** Whether a process is a kernel thread. Kernel threads belong to no session. */
   private static boolean isKernel(Row process) {
     return process.status().session() == 0 && process.status().parent() <= 2 && process.pid() != 1;
   }

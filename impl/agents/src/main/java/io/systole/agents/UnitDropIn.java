@@ -37,8 +37,8 @@ record UnitDropIn(Path units) {
   /**
    * Writes the drop-in file. The caller must then reload systemd.
    *
-   * @param ordered whether the unit is to stop after the cluster. If so, no job of the unit runs
-   *     while the cluster's own unit is being stopped
+   * @param ordered whether systemd must stop Systole's unit before {@code unit}. systemd then runs
+   *     no job of {@code unit} while Systole's unit is stopping
    */
   void write(String unit, boolean ordered) throws IOException {
     String text = "[Unit]\nDescription=" + unit + ", run by the cluster\n" + (ordered ? ORDER : "");

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** How the two ends of a connection authenticate each other. */
 public interface Handshake {
-  /** The encrypted streams of a socket. */
   record Streams(InputStream in, OutputStream out) {}
 
   /** The ends do not trust each other. Trying again does not help. */

@@ -9,8 +9,8 @@ public final class Lrmd {
   public static final int PORT = 3121;
 
   /**
-   * The protocol version. Pacemaker 2.1 and 3.0 accept it; with a newer one, 3.0 would ask for
-   * schemas.
+   * The protocol version, which Pacemaker 2.1 and 3.0 accept. With a newer version, Pacemaker 3.0
+   * would ask for schemas.
    */
   public static final String VERSION = "1.1";
 
@@ -29,8 +29,8 @@ public final class Lrmd {
   public static final String PAUSED = "systole_paused";
 
   /**
-   * A Systole extension with three uses: it marks a registration reply if the node can watch
-   * resources, it requests a watch, and in a notification it names the watched resource.
+   * A Systole extension for watches. In a registration reply it shows that the remote node supports
+   * watches. As a command it requests a watch. In a notification it names the resource.
    */
   public static final String WATCH = "systole_watch";
 
@@ -41,7 +41,7 @@ public final class Lrmd {
 
   public static final String EVIDENCE = "systole_evidence";
 
-  /** A Systole extension: a registration's child that asks to use the node's own executor. */
+  /** A Systole extension: a child of the registration, to use the remote node's own executor. */
   public static final String JOIN = "systole_join";
 
   /** The error code for a registration that tries to resume a connection that has ended. */
@@ -50,7 +50,7 @@ public final class Lrmd {
   /** A request for the remote node's own executor, after {@code JOIN}. It has no reply. */
   public static final String RELAY = "systole_relay";
 
-  /** The notification with messages from the remote node's own executor, after {@code JOIN}. */
+  /** After {@code JOIN}, the notification that carries the remote executor's messages. */
   public static final String NEWS = "systole_news";
 
   private Lrmd() {}

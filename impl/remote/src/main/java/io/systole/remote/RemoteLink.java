@@ -26,7 +26,7 @@ public final class RemoteLink {
   /** How long a remote executor may take for a request that runs no agent. */
   public static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** The most watches. All may be requested at once, which must not fill the send queue. */
+  /** The most watches. Few enough that requesting all at once does not fill the send queue. */
   private static final int MAX_WATCHES = 1000;
 
   private static final String NOTIFY_ONLY_US = "2";

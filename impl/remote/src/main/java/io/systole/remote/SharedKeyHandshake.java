@@ -155,7 +155,7 @@ public final class SharedKeyHandshake implements Handshake {
       return sharedKey();
     }
 
-    /** Refuses the client. The TLS library calls this only if the client has not proved the key. */
+    /** Refuses the client. Called only if the client has not proved that it has the shared key. */
     @Override
     public TlsCredentials getCredentials() throws IOException {
       throw new TlsFatalAlert(AlertDescription.decrypt_error);

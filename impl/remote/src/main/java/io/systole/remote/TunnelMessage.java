@@ -28,7 +28,7 @@ public record TunnelMessage(Element element) {
     return new TunnelMessage(of("new", session).element.with("lrmd_ipc_server", server));
   }
 
-  /** A tool's request. Only cluster nodes of release 58dfd4b1 or older read {@code user}. */
+  /** Wraps a tool's request. Only releases up to commit 58dfd4b1 read {@code user}. */
   public static TunnelMessage request(String session, String id, String user, Element body) {
     return new TunnelMessage(
         of("request", session)
@@ -68,7 +68,7 @@ public record TunnelMessage(Element element) {
     return (Lrmd.number(element, "lrmd_ipc_msg_flags", 0) & WANTS_RESPONSE) != 0;
   }
 
-  /** The answer to this request. A tool that does not wait receives it as an event. */
+  /** Wraps the answer to this request: as a response if the tool waits, else as an event. */
   public TunnelMessage answer(Element body) {
     return wantsResponse()
         ? new TunnelMessage(

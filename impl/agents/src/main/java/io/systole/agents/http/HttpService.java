@@ -12,11 +12,11 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A server that replies with its resource and node name. It needs nothing but the JDK, so that it
- * starts quickly.
+ * An HTTP server whose reply names its resource and its node. The server uses only the JDK, so that
+ * it starts quickly.
  *
- * <p>Run as {@code serve ADDRESS PORT RESOURCE NODE}, or as {@code ask ADDRESS PORT RESOURCE NODE},
- * which exits with 0 if the server at that address has this resource and node name.
+ * <p>{@code serve ADDRESS PORT RESOURCE NODE} runs the server. {@code ask ADDRESS PORT RESOURCE
+ * NODE} exits with 0 if the server at the address replies with the given resource and node.
  */
 public final class HttpService {
 
@@ -52,7 +52,7 @@ public final class HttpService {
     }
   }
 
-  /** Answers one request per connection, so that each request reaches the current server. */
+  /** Answers one request and closes the connection, so no client stays with an old server. */
   private static void answer(Socket client, byte[] body) {
     try (client) {
       client.setSoTimeout(TIMEOUT_MILLIS);
@@ -75,7 +75,6 @@ public final class HttpService {
     }
   }
 
-  /** Reads a request up to its empty line and returns its method. */
   private static String skipHead(BufferedReader in) throws IOException {
     StringBuilder line = new StringBuilder();
     String method = "";

@@ -118,8 +118,8 @@ public final class Systemd implements AutoCloseable {
    * Connects to systemd.
    *
    * @param bus the socket of the system's bus
-   * @param isOver whether the operation was cancelled. The library can lose an interrupt, and no
-   *     unit may start after its start was reported as failed
+   * @param isOver whether the operation was cancelled. Checked before each call, since the D-Bus
+   *     library can miss an interrupt, and a unit must not start after its start has failed
    * @throws SystemdException if the bus cannot be reached
    */
   public static Systemd connect(Path bus, BooleanSupplier isOver) throws SystemdException {

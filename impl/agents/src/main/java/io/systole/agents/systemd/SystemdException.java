@@ -18,8 +18,8 @@ public final class SystemdException extends Exception {
   }
 
   /**
-   * Whether systemd could not be reached. That lasts for a moment when it executes itself again,
-   * and when the bus is restarted.
+   * Whether systemd was unreachable, as it briefly is while it re-executes itself or while D-Bus
+   * restarts.
    */
   public boolean isAway() {
     return away;

@@ -71,9 +71,8 @@ record DaemonProcesses(ImmutableList<Daemon> all) {
   }
 
   /**
-   * The daemons of a resource. A daemon matches if its environment names the resource. If it names
-   * no resource, the daemon matches if it started during one of {@code operations}. A wrong match
-   * only costs one extra monitor when the process ends.
+   * The daemons whose environment names the resource, plus those that name no resource but started
+   * during one of {@code operations}. A wrong match only costs one extra monitor.
    */
   ImmutableList<Daemon> of(String resource, List<Range<Long>> operations) {
     return all.stream()

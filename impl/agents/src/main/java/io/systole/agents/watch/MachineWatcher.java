@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.logging.Logger;
 
-/** Watches the resources of this machine. Nothing is loaded or started before its first use. */
+/** Watches the resources of this machine. Starts its threads only when a watch needs them. */
 public final class MachineWatcher implements Watcher {
   private final Function<AgentName, Optional<String>> unitOf;
   private final OperationTimeSpans starts;

@@ -26,11 +26,11 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Records when the operations ran that may have started a resource's processes. A daemon can change
- * its environment, user, session and cgroup, but not its start time.
+ * Records the time spans of operations that may start processes. A daemon is matched to its
+ * resource by its start time, since it can change its environment, user, session and cgroup.
  *
- * <p>Each resource has a file, so the next executor finds the processes too. A line has the first
- * and the last clock tick of an operation. Other lines are ignored.
+ * <p>The spans are kept in one file per resource, so they survive a restart of the executor. Each
+ * line has the first and the last clock tick of an operation. Invalid lines are ignored.
  */
 public final class OperationTimeSpans {
   private static final ImmutableSet<Task> STARTING =
@@ -55,7 +55,7 @@ public final class OperationTimeSpans {
       if (call.task() == Task.STOP) {
         Files.deleteIfExists(file(call));
       } else if (STARTING.contains(call.task())) {
-        // Create the file before the call, which may end only after the node has stopped.
+        // Create the file now: by the time the agent ends, the node may have stopped.
         if (!Files.isDirectory(folder)) {
           Files.createDirectories(folder);
         }

@@ -21,8 +21,8 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Watches the {@link DaemonProcesses} of resources with one thread. It searches for them once, when
- * a watch begins, and reports the end of each once. So short-lived workers cause no reports.
+ * Watches the {@link DaemonProcesses} of resources with one thread. Processes are searched for only
+ * when a watch begins, so short-lived workers cause no reports. Each exit is reported once.
  */
 final class ProcessWatcher {
   /** Watches use at most a quarter of the file descriptors. Agents need the rest. */

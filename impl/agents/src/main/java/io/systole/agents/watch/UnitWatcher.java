@@ -105,7 +105,7 @@ final class UnitWatcher {
     return Objects.requireNonNullElse(task, (Runnable) this::attach);
   }
 
-  /** Subscribes, then reads the state of each new unit, which may have ended earlier. */
+  /** Connects if needed, and reads the state of each new unit, which may have ended already. */
   private void attach() {
     try {
       for (Watched one : watched.values()) {

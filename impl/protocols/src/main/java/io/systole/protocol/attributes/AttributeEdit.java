@@ -3,7 +3,7 @@ package io.systole.protocol.attributes;
 import io.systole.kernel.NodeName;
 import java.util.Optional;
 
-/** A change that a client requests. Its result depends on the value at its delivery. */
+/** A client's change of attributes. An increment adds to the value at the time of delivery. */
 public sealed interface AttributeEdit {
 
   record SetValue(AttributeKey key, String text, CibWritePolicy publication)

@@ -19,8 +19,8 @@ import java.util.function.BinaryOperator;
  * @param values the attributes, including deleted ones that are still remembered
  * @param marks for each node, how many of its changes have been applied
  * @param boots for each node, the boot that its values belong to; unknown for remote nodes
- * @param forgotten the highest write count of any forgotten deletion. A new value starts above this
- *     count, and so wins against that deletion on a node that still has it.
+ * @param forgotten the highest write count among the deletions dropped from {@code values}. A new
+ *     attribute starts above this count, so it wins against a deletion that a peer still remembers.
  */
 public record AttributeTable(
     ImmutableSortedMap<AttributeKey, AttributeValue> values,
@@ -103,8 +103,8 @@ public record AttributeTable(
   }
 
   /**
-   * Marks an edit as private if its attribute is private or was private when it was deleted, as in
-   * Pacemaker. The edit carries the flag so that older releases compute the same value.
+   * Marks an edit as private if the attribute is private, or was private when deleted, as in
+   * Pacemaker. The flag is sent with the edit so that older releases compute the same value.
    */
   AttributeEdit withPrivacy(AttributeEdit edit) {
     CibWritePolicy hidden = new CibWritePolicy(true, Optional.empty());

@@ -22,16 +22,15 @@ import io.systole.protocol.attributes.AttributesState.Gathering;
 import java.util.Optional;
 
 /**
- * The state machine of one node's attribute manager.
+ * The state machine of one node's attribute manager. Specified in {@code spec/attributes}.
  *
  * <p>At the start of a view each member sends a snapshot. All members merge the snapshots and so
- * have the same values. Afterwards each member applies each change on delivery, in agreed order. A
- * client's change is applied once, however many views its delivery takes.
+ * have the same values. Afterwards they apply each change on delivery, in agreed order. A change is
+ * applied only once, even if it has to be sent again in a later view.
  *
- * <p>Guarantees: members of a view that have received the same messages have the same values; an
- * acknowledged change survives as long as a node that applied it lives; within a partition an
- * increment counts once; a member has no values of an earlier boot. The specification is in {@code
- * spec/attributes}.
+ * <p>Members of a view that have received the same messages have the same values. An acknowledged
+ * change survives as long as any node that applied it keeps running. Within a partition, an
+ * increment counts once. No member keeps attributes from before its last reboot.
  */
 public final class AttributesMachine
     implements Machine<AttributesState, AttributesEvent, AttributesEffect> {
@@ -102,7 +101,7 @@ public final class AttributesMachine
     return new Multicast(new Change(new ChangeMark(state.incarnation(), sequence), request.edit()));
   }
 
-  /** Spec: Attributes!MessageDelivered. */
+  /** Dispatches a member's message by its type. Spec: Attributes!MessageDelivered. */
   private static Step<AttributesState, AttributesEffect> deliver(
       AttributesState state, NodeName sender, AttributesMessage message) {
     return switch (message) {
@@ -126,7 +125,7 @@ public final class AttributesMachine
             ImmutableList.<Arrived>builder().addAll(old.waiting()).add(change).build()));
   }
 
-  /** Spec: Attributes!ReceiveSnapshot. */
+  /** Collects a member's snapshot, and merges after the last. Spec: Attributes!ReceiveSnapshot. */
   private static Step<AttributesState, AttributesEffect> gather(
       AttributesState state, NodeName sender, Snapshot snapshot) {
     Gathering old = state.gathering();
@@ -164,10 +163,9 @@ public final class AttributesMachine
   }
 
   /**
-   * Raises this process's random incarnation number above that of the node's earlier process, as
-   * the peers would otherwise refuse all its changes. The increment is random too: an absent node
-   * may know another process that has raised its number from the same value. Spec:
-   * Attributes!Overtaking.
+   * Raises this process's random incarnation above that of the node's earlier process. Otherwise
+   * the peers would refuse all changes of this process. The increment is random too, to avoid a
+   * clash with another earlier process that only an absent node knows. Spec: Attributes!Overtaking.
    */
   private static AttributesState overtaking(AttributesState state) {
     ImmutableSortedMap.Builder<Long, ChangeRequested> pending = ImmutableSortedMap.naturalOrder();
@@ -187,7 +185,7 @@ public final class AttributesMachine
         state.sweep());
   }
 
-  /** Spec: Attributes!ReceiveChange. */
+  /** Applies a change if it is the next one of its sender. Spec: Attributes!ReceiveChange. */
   private static Step<AttributesState, AttributesEffect> apply(
       AttributesState state, Arrived arrived) {
     Change change = arrived.change();
@@ -200,8 +198,9 @@ public final class AttributesMachine
   }
 
   /**
-   * Applies an edit. A purge does not mark a member's boot as purged: the member is already back,
-   * so later values belong to its current boot. Spec: Attributes!EditedInView.
+   * Applies an edit. Purging a node that is a member leaves its {@code Boot} unchanged: the node
+   * has already returned, so later values belong to its current boot. Spec:
+   * Attributes!EditedInView.
    */
   private static AttributeTable edited(AttributesState state, AttributeEdit edit, NodeName writer) {
     AttributeTable table = state.table().edited(edit, writer);

@@ -22,6 +22,6 @@ public sealed interface AttributesMessage {
   /** Asks all members to confirm the deletions that they have received so far. */
   record Sweep(ViewId view) implements AttributesMessage {}
 
-  /** Confirms a {@code Sweep}: the sender has received all deletions that were sent before it. */
+  /** The reply to a {@code Sweep}: the sender has received all deletions before the sweep. */
   record Seen(ViewId view) implements AttributesMessage {}
 }

@@ -77,11 +77,7 @@ public record AttributesState(
 
   public record Arrived(NodeName sender, AttributesMessage.Change change) {}
 
-  /**
-   * A manager that has just started.
-   *
-   * @param boot see {@link Boot#id}
-   */
+  /** The state of a manager that has just started; {@code boot} is the node's {@link Boot#id}. */
   public static AttributesState initial(NodeName self, long incarnation, String boot) {
     return new AttributesState(
         self,

@@ -3,11 +3,11 @@ package io.systole.protocol.attributes;
 import java.util.Comparator;
 
 /**
- * The boot of a node to which its attributes in a table belong.
+ * Records during which boot of a node the table's attributes of that node were set.
  *
  * @param id differs after each boot of the node, and stays if only its daemons restart
  * @param purged whether the node's attributes were purged while it was away. Values that other
- *     nodes have set since then are meant for its return.
+ *     nodes set after the purge stay valid when the node returns.
  */
 public record Boot(String id, boolean purged) {
 

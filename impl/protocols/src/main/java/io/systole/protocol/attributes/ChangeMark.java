@@ -10,7 +10,7 @@ import java.util.Comparator;
  */
 public record ChangeMark(long incarnation, long sequence) implements Comparable<ChangeMark> {
 
-  /** The mark of a node whose first change has not been applied yet. */
+  /** The mark of a node from which no change has been applied yet. */
   static final ChangeMark NONE = new ChangeMark(Long.MIN_VALUE, 0);
 
   private static final Comparator<ChangeMark> ORDER =

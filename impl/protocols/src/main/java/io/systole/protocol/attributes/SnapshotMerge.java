@@ -10,12 +10,12 @@ import java.util.TreeMap;
 /**
  * Merges the members' snapshots into the table with which a view begins.
  *
- * <p>A node may be back from a reboot before a DC has purged its attributes. It may also have set
- * attributes while it was alone, and the deletions of an earlier purge would win against them. So
- * values from another boot of a node are left out. Source: decision 36.
+ * <p>Entries from another boot of a node are left out, for two reasons. A rebooted node may return
+ * before a DC has purged its old attributes. And the deletions of an earlier purge would win
+ * against the values that the node has set since its reboot. Source: decision 36.
  *
- * <p>A node may also have missed a deletion that the other nodes have since forgotten. The deleted
- * value is left out too.
+ * <p>A value is also left out if its holder has missed the value's deletion, and the other nodes
+ * have since forgotten the deletion.
  */
 final class SnapshotMerge {
 
@@ -26,8 +26,8 @@ final class SnapshotMerge {
     AttributeTable all =
         snapshots.values().stream().reduce(AttributeTable.EMPTY, AttributeTable::merge);
     Map<NodeName, Boot> boots = new TreeMap<>(all.boots());
-    // Keep only the boots that members report themselves. A member of an older release reports
-    // none, and may have rebooted any number of times.
+    // For a member, use only the boot id that the member reports itself. An older release reports
+    // none, and the id that other nodes remember may be several reboots old.
     boots.keySet().removeAll(snapshots.keySet());
     snapshots.forEach((member, table) ->
         table.boot(member).ifPresent(own -> boots.put(member, new Boot(own.id(), false))));
@@ -79,8 +79,8 @@ final class SnapshotMerge {
   }
 
   /**
-   * Whether {@code table} has applied the change {@code origin}. A mark with a greater incarnation
-   * proves that only if the process that sent the change is no longer running.
+   * Whether {@code table} has applied the change {@code origin}. If the table's mark is from a
+   * greater incarnation, the change counts as applied only if its sending process has ended.
    */
   private static boolean hasApplied(
       AttributeTable table, Origin origin, Map<NodeName, AttributeTable> snapshots) {
@@ -92,8 +92,8 @@ final class SnapshotMerge {
   }
 
   /**
-   * Replaces the merged value if the valid value differs. The replacement counts as a write, so
-   * that it wins against the tables of nodes that are absent.
+   * Replaces {@code merged} with {@code valid}, the best value that was not left out, if they
+   * differ. The write count is raised, so the replacement wins against absent nodes' tables.
    */
   private static AttributeValue corrected(
       AttributeKey key, AttributeValue merged, Optional<AttributeValue> valid) {

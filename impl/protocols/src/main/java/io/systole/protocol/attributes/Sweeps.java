@@ -18,12 +18,12 @@ import java.util.Optional;
  */
 public final class Sweeps {
 
-  /** The fewest deletions that start a sweep. Fixed attribute names never reach this number. */
+  /** The fewest deletions that start a sweep. A fixed set of names never causes so many. */
   public static final int BATCH = 1_000;
 
   /**
-   * Replaces {@code BATCH} while a node is absent. If that node runs an older release, its values
-   * have no {@link Origin}, so a value would come back once its deletion is forgotten.
+   * The fewest deletions that start a sweep while a node is absent. The absent node may run an
+   * older release, whose values lack an {@link Origin} and would come back after a sweep.
    */
   public static final int KEPT_FOR_THE_ABSENT = 5_000;
 
@@ -46,14 +46,14 @@ public final class Sweeps {
         && state.table().deleted().size() >= (pressing ? BATCH : KEPT_FOR_THE_ABSENT);
   }
 
-  /** Spec: Attributes!SweepRequested. */
+  /** Asks all members to confirm the deletions so far. Spec: Attributes!SweepRequested. */
   static Step<AttributesState, AttributesEffect> request(AttributesState state) {
     return state.isSynchronised()
         ? Step.to(state, new Multicast(new Sweep(view(state).id())))
         : Step.to(state);
   }
 
-  /** Spec: Attributes!ReceiveSweep. */
+  /** Notes the deletions so far, and confirms them to all. Spec: Attributes!ReceiveSweep. */
   static Step<AttributesState, AttributesEffect> begin(AttributesState state, Sweep sweep) {
     if (!state.isSynchronised()
         || !state.gathering().isOf(sweep.view())
@@ -64,7 +64,7 @@ public final class Sweeps {
     return Step.to(state.withSweep(Optional.of(begun)), new Multicast(new Seen(sweep.view())));
   }
 
-  /** Spec: Attributes!ReceiveSeen. */
+  /** Forgets the noted deletions after the last confirmation. Spec: Attributes!ReceiveSeen. */
   static Step<AttributesState, AttributesEffect> confirm(
       AttributesState state, NodeName sender, Seen seen) {
     if (!state.gathering().isOf(seen.view()) || state.sweep().isEmpty()) {

@@ -19,8 +19,8 @@ public sealed interface CibEffect {
    * Write the CIB to stable storage, and answer with {@link CibEvent.Stored} or {@link
    * CibEvent.StoringFailed}. Only one write runs at a time.
    *
-   * <p>This effect is not marked as durable. The replica itself holds back the effects that depend
-   * on the write, until the answer arrives. This lets many changes share one write.
+   * <p>This effect is not {@code Durable}, so the shell does not wait for the write. Instead the
+   * replica delays all effects that depend on the write, so that many changes can share one write.
    */
   record Store(StoredCib stored) implements CibEffect {}
 
@@ -65,8 +65,8 @@ public sealed interface CibEffect {
   record TellNotSynchronised(Epoch epoch, CibRefusal reason) implements CibEffect {}
 
   /**
-   * This replica refuses the round, because it has already joined this round or a later one. The
-   * round may be waiting for the replica, so the controller must have a new round opened.
+   * This replica has already seen the round's epoch or a greater one, and takes no part. The other
+   * replicas may be waiting for this one, so the controller must ask for a new round.
    */
   record TellRoundRefused(Epoch epoch) implements CibEffect {}
 

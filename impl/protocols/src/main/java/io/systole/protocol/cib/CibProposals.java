@@ -58,8 +58,8 @@ final class CibProposals {
   }
 
   /**
-   * Whether a quorum must store the change before it is acknowledged. That includes a configuration
-   * edit that changes nothing: an earlier, equal edit may not be stored yet.
+   * Whether a quorum must store the change before it is acknowledged. Also true for a configuration
+   * edit without effect, since an earlier, equal edit may not be stored yet.
    */
   private static boolean needsQuorum(CibChange change, EditResult.Kind kind) {
     return switch (kind) {

@@ -13,12 +13,12 @@ import io.systole.protocol.cib.CibState.Storage;
 import java.util.Optional;
 
 /**
- * The state machine of a CIB replica. The package comment explains its guarantees.
+ * The state machine of a CIB replica. Its guarantees are in the package comment.
  *
- * <p>In any mode, ViewChanged and Disconnected lead to Apart, and SnapshotWanted leads to
- * Collecting if its epoch is greater than any seen. In Collecting, Snapshot leads to Synchronised
- * if all summaries have arrived. In Synchronised, Persisted leads to Apart if the sender has a
- * different CIB of equal version.
+ * <p>The replica has three modes. A new view or a lost connection resets it to {@code Apart}. A
+ * {@code SnapshotWanted} with a new greatest epoch begins {@code Collecting} summaries. After all
+ * summaries, the {@code Snapshot} makes the replica {@code Synchronised}. It falls back to {@code
+ * Apart} if a peer has stored a different CIB with the same version.
  */
 public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> {
 
@@ -170,15 +170,15 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
     effects.add(new CibEffect.RetryStoring());
     if (state.mode() instanceof Mode.Collecting collecting) {
-      // Send the summary without a promise, so that the round does not wait for this disk.
+      // The epoch could not be stored. Send the summary anyway, so that the round goes on.
       return Step.to(CibRounds.sendSummary(failing, collecting, false, effects), effects.build());
     }
     return Step.to(failing, effects.build());
   }
 
   /**
-   * Sends the summary without a promise, so that the round does not wait for this node's slow disk.
-   * Spec: {@code CibNode!StoringOverdue}.
+   * Sends this replica's summary although the epoch is not stored yet ({@code promised} is false),
+   * so that the round does not wait for a slow disk. Spec: {@code CibNode!StoringOverdue}.
    */
   private static Step<CibState, CibEffect> storingOverdue(CibState state) {
     if (!(state.mode() instanceof Mode.Collecting collecting)) {

@@ -135,7 +135,7 @@ final class CibRounds {
         : withoutQuorum(installed, collecting.epoch(), wantsTerm(state, view, collecting), effects);
   }
 
-  /** Whether the round may begin a term: a quorum has promised to refuse older epochs. */
+  /** Whether the round begins a term, for which a quorum must have stored the round's epoch. */
   private static boolean leads(CibState state, View view, Mode.Collecting collecting) {
     Set<NodeName> promised =
         Maps.filterValues(collecting.summaries(), CibMessage.Summary::promised).keySet();
@@ -143,8 +143,8 @@ final class CibRounds {
   }
 
   /**
-   * Whether the round should begin a term. Normally that needs the engine's quorum. A term of
-   * survivors does not, but no member may run an older release, which would ignore the term.
+   * Whether the round should begin a term, which normally needs the engine's quorum. Survivors need
+   * no quorum, but none of them may run an older release, which would ignore their term.
    */
   private static boolean wantsTerm(CibState state, View view, Mode.Collecting collecting) {
     return state.keepers().flatMap(Keepers::basis).isPresent()
@@ -155,8 +155,8 @@ final class CibRounds {
   /**
    * Ends a round that begins no term, and answers the waiting controller and clients.
    *
-   * @param missed whether a quorum is present but too few replicas could store the round's epoch.
-   *     The controller must then begin another round, since nothing else would begin a term.
+   * @param missed whether a term was wanted, but too few replicas could store the round's epoch.
+   *     The round then fails, so that the controller tries again with a new round.
    */
   private static Step<CibState, CibEffect> withoutQuorum(
       CibState state, Epoch epoch, boolean missed, ImmutableList.Builder<CibEffect> effects) {

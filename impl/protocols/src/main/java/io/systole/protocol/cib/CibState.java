@@ -88,13 +88,13 @@ public record CibState(
       return new Copy(cib, live, term, round, lineage);
     }
 
-    /** Begins a term with the epoch {@code seen}. Spec: {@code HistoriesNode!Begun}. */
+    /** This copy with the epoch {@code seen} as its term. Spec: {@code HistoriesNode!Begun}. */
     public Copy begun(Optional<Survivors> survivors) {
       Lineage next = descent().begun(LinePosition.of(seen, cib), survivors);
       return new Copy(cib, live, seen, seen, next.unlessPlain(seen, cib));
     }
 
-    /** This copy after a change. Spec: {@code HistoriesNode!Changed}. */
+    /** This copy with the edited CIB {@code after}. Spec: {@code HistoriesNode!Changed}. */
     public Copy with(Cib after) {
       boolean same = after.version().ofConfiguration().equals(cib.version().ofConfiguration());
       return new Copy(
@@ -140,8 +140,8 @@ public record CibState(
     /**
      * All members have adopted the same CIB, and apply the same changes.
      *
-     * @param leads whether a quorum has promised this epoch, so that it is the CIB's term and the
-     *     configuration may be changed
+     * @param leads whether a quorum has promised to refuse older epochs. If so, {@code epoch} is
+     *     the CIB's term, and the configuration may be changed.
      */
     record Synchronised(Epoch epoch, boolean leads) implements Mode {}
   }
@@ -186,7 +186,7 @@ public record CibState(
     return hasTerm() && WriteQuorum.isReached(this, reports.keySet());
   }
 
-  /** Whether the present round waits for this replica to store the round's epoch. */
+  /** Whether this replica has yet to store the running round's epoch and send its summary. */
   public boolean owesPromise() {
     return mode instanceof Mode.Collecting collecting && !collecting.said();
   }

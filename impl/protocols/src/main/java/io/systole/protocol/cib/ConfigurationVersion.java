@@ -26,7 +26,6 @@ public record ConfigurationVersion(Epoch term, CibVersion version)
     return ORDER.compare(this, other);
   }
 
-  /** Whether this version is at least as new as {@code other}. */
   public boolean covers(ConfigurationVersion other) {
     return compareTo(other) >= 0;
   }

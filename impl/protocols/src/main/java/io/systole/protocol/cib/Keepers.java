@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The replicas that count in one term. The DC names them when it counts votes, because the view
+ * The replicas whose promises and writes count in one term. The DC lists them, because the view
  * alone does not show which nodes have handed their votes over.
  *
- * @param needed how many of {@code nodes} have to promise the term and to store each change
- * @param basis present if the keepers hold no majority of the votes
+ * @param needed how many of {@code nodes} must store the term's epoch and each change
+ * @param basis why the keepers may act without a majority of the votes; empty with a majority
  */
 public record Keepers(
     ImmutableSortedSet<NodeName> nodes, int needed, @OmittedIfEmpty Optional<Basis> basis) {

@@ -10,19 +10,23 @@ import io.systole.kernel.View;
 import java.util.Collections;
 
 /**
- * Elects the DC of a view: each member votes once in a round, and with the last vote all know the
- * winner, since all have received the same votes.
+ * Elects the DC of a view. Each member sends one vote per election round. All members receive the
+ * same votes, so each of them can determine the winner when the last vote arrives.
  *
  * <pre>
- * OUTSIDE  --view, nodes missing-->  HOLDING  --dead time or a vote-->  VOTING
- * any      --view------------------>  VOTING
- * VOTING   --last vote------------->  DECIDED
- * DECIDED  --vote of a new round--->  VOTING
+ * from      event                                                    to
+ * any       a new view                                               VOTING
+ * any       a new view at startup that lacks configured nodes        HOLDING
+ * HOLDING   a vote arrives, or the wait for the missing nodes ends   VOTING
+ * VOTING    the last vote arrives                                    DECIDED
+ * DECIDED   a vote of a later election round arrives                 VOTING
  * </pre>
  *
- * <p>The last DC stays if it is a member, so that a node that joins does not move the cluster's
- * head; otherwise the least name wins. Rounds change by delivered votes alone and never by a local
- * event, so they change for all at the same point of the agreed order.
+ * <p>The previous DC wins if it is still a member, so that a joining node does not displace it.
+ * Otherwise the member with the least name wins.
+ *
+ * <p>Within a view, only a delivered vote begins a new election round, never a local event. So all
+ * members change to the new election round at the same point in the agreed order of messages.
  */
 public final class Election implements Machine<ElectionState, ElectionEvent, ElectionEffect> {
 
@@ -44,7 +48,7 @@ public final class Election implements Machine<ElectionState, ElectionEvent, Ele
     };
   }
 
-  /** Spec: Election!ViewChanged. */
+  /** Begins the election in a new view: votes, or waits for nodes. Spec: Election!ViewChanged. */
   private Step<ElectionState, ElectionEffect> viewChanged(ElectionState state, View view) {
     if (state.round().filter(round -> round.view().equals(view.id())).isPresent()) {
       return Step.refuse(state, ElectionRefusal.SAME_VIEW);
@@ -67,7 +71,7 @@ public final class Election implements Machine<ElectionState, ElectionEvent, Ele
             holding, new ElectionEffect.CancelVotesTimer(), new ElectionEffect.StartDeadtime());
   }
 
-  /** Spec: Election!VoteDelivered. */
+  /** Counts a vote, and votes too if this node has not yet. Spec: Election!VoteDelivered. */
   private Step<ElectionState, ElectionEffect> voteDelivered(
       ElectionState state, ElectionEvent.VoteDelivered delivered) {
     NodeName sender = delivered.sender();
@@ -132,14 +136,14 @@ public final class Election implements Machine<ElectionState, ElectionEvent, Ele
         : state.members().first();
   }
 
-  /** Spec: Election!EpochSeen. */
+  /** Records an epoch that is greater than any seen before. Spec: Election!EpochSeen. */
   private static Step<ElectionState, ElectionEffect> epochSeen(ElectionState state, Epoch epoch) {
     return epoch.compareTo(state.seen()) > 0
         ? Step.to(state.seeing(epoch))
         : Step.refuse(state, ElectionRefusal.NOT_NEWER);
   }
 
-  /** Spec: Election!DeadtimePassed. */
+  /** Stops waiting for missing nodes, and votes. Spec: Election!DeadtimePassed. */
   private static Step<ElectionState, ElectionEffect> deadtimePassed(ElectionState state) {
     if (state.phase() != ElectionPhase.HOLDING || state.round().isEmpty()) {
       return Step.refuse(state, ElectionRefusal.NOT_HOLDING);
@@ -155,7 +159,7 @@ public final class Election implements Machine<ElectionState, ElectionEvent, Ele
         : Step.refuse(state, ElectionRefusal.NOT_VOTING);
   }
 
-  /** Spec: Election!ElectionCalled. */
+  /** Calls a new election by voting in the next election round. Spec: Election!ElectionCalled. */
   private static Step<ElectionState, ElectionEffect> electionCalled(ElectionState state) {
     return state.phase() == ElectionPhase.DECIDED && state.round().isPresent()
         ? Step.to(

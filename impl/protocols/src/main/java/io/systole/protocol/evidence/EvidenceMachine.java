@@ -65,8 +65,8 @@ public final class EvidenceMachine
   }
 
   /**
-   * Asks for the power of a silent node, or works towards expelling powered-off nodes. Of the nodes
-   * that send heartbeats, only the one with the least name does this.
+   * Asks whether a silent node has power, or takes the next step to expel powered-off nodes. A
+   * fencer does neither if a peer with a lesser name still sends heartbeats.
    */
   private static Step<EvidenceState, EvidenceEffect> settle(EvidenceState state) {
     ImmutableSortedSet<NodeName> answering = state.with(Status.ANSWERING);

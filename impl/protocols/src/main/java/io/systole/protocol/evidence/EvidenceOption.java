@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Reads the cluster option {@code recovery-on-evidence}. */
 public final class EvidenceOption {
-  /** The attribute of {@code <devices>} by which a controller enables this in its fencer. */
+  /** The attribute of {@code <devices>} by which a controller passes the option to its fencer. */
   public static final String ATTRIBUTE = "recovery-on-evidence";
 
   private EvidenceOption() {}

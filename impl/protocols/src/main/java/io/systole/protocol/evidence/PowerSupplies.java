@@ -14,8 +14,8 @@ import io.systole.protocol.watchdog.WatchdogTargets;
 /** Finds the devices whose reports prove that a node has no power. */
 public final class PowerSupplies {
   /**
-   * These agents may report "off" for a running node: {@code fence_sbd} as soon as a message is in
-   * the node's slot, {@code fence_lpar} in any state that it does not know, such as a migration.
+   * Agents that may report "off" for a running node. {@code fence_sbd} does so once a message is in
+   * the node's slot, and {@code fence_lpar} for any unknown state, such as a migration.
    */
   private static final ImmutableSortedSet<String> HASTY_AGENTS =
       ImmutableSortedSet.of("fence_lpar", "fence_sbd");

@@ -8,9 +8,9 @@ import org.pcollections.TreePMap;
  * Decides which resource of an executor runs a call next. There are three queues. Each runs its
  * calls in the order in which they became due, and has its own limit of concurrent calls.
  *
- * @param admitted orders that the DC has already limited, and calls of remote connections; no limit
- * @param limited probes, and the orders of a DC without a ledger; up to the executor's limit
- * @param recurring recurring operations; up to {@link #MAX_RECURRING}
+ * @param admitted unlimited: orders whose number the DC limits, and calls of remote connections
+ * @param limited up to the executor's limit: probes, and the orders of a DC without a ledger
+ * @param recurring up to {@link #MAX_RECURRING}: recurring operations
  */
 record CallQueues(Lane admitted, Lane limited, Lane recurring) {
   /** The most recurring operations that run at once. Each is a process. */

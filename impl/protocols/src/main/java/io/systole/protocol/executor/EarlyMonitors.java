@@ -10,8 +10,8 @@ import io.systole.protocol.executor.Watches.Hint;
 import java.util.Optional;
 
 /**
- * Runs a resource's monitor ahead of its time when its process or unit ends. A hint decides
- * nothing: only the monitor's result counts.
+ * Runs a resource's monitor early when a watch reports that the resource's process or unit has
+ * ended. Such a report is a <i>hint</i>. Only the monitor decides whether the resource has failed.
  *
  * <p>Spec: MonitorsNode.
  */
@@ -48,8 +48,8 @@ final class EarlyMonitors {
   }
 
   /**
-   * Handles the result of a monitor that a watch has triggered. Returns true if the monitor must
-   * run again at once: it began before the process ended, and may have missed that.
+   * Handles a monitor's result after a watch has reported the end of a process. Returns true if the
+   * monitor must run again at once, because it began too early to notice the end.
    */
   static boolean answered(ExecutorStepBuilder draft, RecordedResult result) {
     String id = result.order().resource();
@@ -64,14 +64,14 @@ final class EarlyMonitors {
     return again;
   }
 
-  /** Forgets that a watch has triggered this monitor, which will be retried soon anyway. */
+  /** Drops the resource's {@code Hint}, since its failed monitor is retried soon anyway. */
   static void drop(ExecutorStepBuilder draft, String resource, Call monitor) {
     if (draft.state().watchedBy(resource).filter(call -> call.id() == monitor.id()).isPresent()) {
       draft.put(draft.state().watches().without(resource));
     }
   }
 
-  /** Adds the evidence of a preceding hint to the exit reason of a failure. */
+  /** Puts a watch's report, such as "process 812 has ended", before a failure's exit reason. */
   static RecordedResult explained(Watches watches, RecordedResult result) {
     return watches
         .evidence(result.order().resource())

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Works on the copy of a remote executor's state that the connected cluster node (the host) keeps.
- * The host needs this copy while the remote node does not answer, because the DC assumes that an
- * order that is missing from a history will never begin.
+ * Maintains the copy of a remote executor's state on the <i>host</i>, the cluster node that is
+ * connected to the remote node. While the remote node does not answer, the copy still shows the
+ * orders sent to it. The DC would assume that an order missing from the history never begins.
  */
 public final class ExecutorCopy {
 
@@ -20,7 +20,7 @@ public final class ExecutorCopy {
 
   /** Records in {@code copy} an order that was sent to the remote node, and may have begun. */
   public static ExecutorState presuming(ExecutorState copy, OperationOrder order, long atMillis) {
-    // Uses the copy's epoch: a newer epoch would drop calls that may have begun by now.
+    // Keep the copy's epoch. A newer epoch would drop waiting calls that may have begun by now.
     return new ExecutorMachine()
         .step(copy, new ExecutorEvent.Ordered(copy.epoch(), order, atMillis))
         .state();
@@ -37,8 +37,8 @@ public final class ExecutorCopy {
   }
 
   /**
-   * The results in {@code now} that {@code before} lacks, and that the host has missed. An order
-   * that is missing from {@code now} never began, and is reported as cancelled.
+   * The results that the host has missed: those in {@code now} but not in {@code before}. An open
+   * order that is missing from {@code now} never began, and is reported as cancelled.
    */
   public static ImmutableList<RecordedResult> missed(ExecutorState before, ExecutorState now) {
     Stream<RecordedResult> results =

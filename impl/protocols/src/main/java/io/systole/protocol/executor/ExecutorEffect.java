@@ -10,9 +10,9 @@ import java.util.Optional;
 public sealed interface ExecutorEffect {
 
   /**
-   * Store the state of a resource, or delete it if empty. It must be durable before an agent runs,
-   * because an order must not run twice. It must also be durable before a result is reported,
-   * because the coordinator relies on it.
+   * Store the state of a resource, or delete the state if {@code resource} is empty. The write must
+   * be durable before an agent runs, so that no order runs twice. It must also be durable before a
+   * result is reported, because the DC relies on reported results.
    */
   record RememberResource(String id, Optional<ManagedResource> resource)
       implements ExecutorEffect, Durable {}
@@ -39,8 +39,8 @@ public sealed interface ExecutorEffect {
   record Run(Call call, boolean startedFenceDevice) implements ExecutorEffect {}
 
   /**
-   * An agent that an earlier executor process started may still be running. Run this probe, which
-   * returns after that agent has ended. Then report the call as {@link Outcome#INTERRUPTED}.
+   * Wait for an agent that an earlier executor process started: run {@code probe}, which returns
+   * only after the agent has ended. Then report the agent's call as {@link Outcome#INTERRUPTED}.
    *
    * @param probe a probe with the id of the interrupted call
    */

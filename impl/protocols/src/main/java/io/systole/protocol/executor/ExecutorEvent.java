@@ -68,19 +68,19 @@ public sealed interface ExecutorEvent {
   record Restarted(long atMillis) implements ExecutorEvent {}
 
   /**
-   * On a remote node: a cluster node (the host) has made a new connection.
+   * A cluster node (the host) has newly connected to this executor, which is on a remote node.
    *
-   * @param epoch the host's epoch, which is adopted even if it is less than an earlier epoch
-   * @param lastCallId the greatest call id that the CIB has for this node
+   * @param epoch the host's epoch, which is adopted even if the executor has seen a greater one
+   * @param lastCallId the greatest call id that the CIB has for the remote node
    */
   record Joined(Epoch epoch, long lastCallId) implements ExecutorEvent {}
 
-  /** The remote node is unreachable. Its host applies this to its copy of that node's state. */
+  /** The connection to a remote node is lost. Applied to the {@code ExecutorCopy} of the node. */
   record ConnectionLost(long atMillis) implements ExecutorEvent {}
 
   /**
-   * As {@link Restarted}, but for an executor that a cluster node runs on behalf of a remote node.
-   * Agents that the earlier process started may still run on the remote node.
+   * An executor that runs on a cluster node but calls its agents on a remote node has restarted.
+   * Unlike after {@link Restarted}, agents of the earlier process may still be running.
    */
   record Reconnected(long atMillis) implements ExecutorEvent {}
 }

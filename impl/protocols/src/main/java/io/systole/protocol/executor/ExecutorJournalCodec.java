@@ -40,7 +40,6 @@ public final class ExecutorJournalCodec {
 
   private ExecutorJournalCodec() {}
 
-  /** Encodes the state of a resource, or its deletion. */
   public static Element of(RememberResource effect) {
     return effect
         .resource()

@@ -26,31 +26,30 @@ import io.systole.protocol.executor.ExecutorEvent.WatchesWanted;
 import java.util.Optional;
 
 /**
- * Decides which agent runs when. One call of a resource runs at a time, in the order in which they
- * were ordered; calls of different resources run side by side within the limits of {@link
- * CallQueues}.
+ * The state machine of a node's executor, which decides when each agent runs. The calls of one
+ * resource run one at a time, in the sequence in which their orders arrived. Calls of different
+ * resources run in parallel, within the limits of {@link CallQueues}.
  *
  * <ul>
- *   <li>An order is taken once, and only from the newest coordinator that is known. Orders of an
- *       older one that have not begun are dropped.
- *   <li>A recurring call is repeated until it is cancelled, the resource is ordered into another
- *       role, or a probe finds it stopped. Its result is reported once, and then whenever it
- *       changes. A monitor may run ahead of its time: see {@link EarlyMonitors}.
- *   <li>A failure that may pass is met by another try, if the order allows that: see {@link
- *       Tolerance}.
- *   <li>A result is stored before it is reported, and an order before it runs, so that an executor
- *       that is killed and comes back knows what it had promised.
- *   <li>A new process does not trust the journal about the state of a resource: see {@link
- *       Reprobes}.
- *   <li>A {@link LocalClaim} records that a resource may be active, whatever is forgotten.
+ *   <li>An order is accepted only once, and only from the newest known DC. When the DC changes,
+ *       orders that have not begun are dropped.
+ *   <li>A recurring call is repeated until it is cancelled, an order changes the resource's role,
+ *       or a probe finds the resource stopped. The first result is reported, and later results only
+ *       if they differ. {@link EarlyMonitors} runs a monitor at once if a watched process ends.
+ *   <li>{@link Tolerance} retries a call after a temporary failure, if the order allows retries.
+ *   <li>An order is stored in the journal before it runs, and a result before it is reported. So a
+ *       restarted executor knows which orders it has accepted and which results it has reported.
+ *   <li>After a restart of the executor, {@link Reprobes} checks the resources again, since their
+ *       state may have changed meanwhile.
+ *   <li>A {@link LocalClaim} records that a resource may be active, even if its history is deleted.
  * </ul>
  */
 public final class ExecutorMachine
     implements Machine<ExecutorState, ExecutorEvent, ExecutorEffect> {
 
   /**
-   * If a recurring call has a longer start delay, its expected result is reported at once, so that
-   * the DC does not wait for the first run.
+   * The longest start delay for which the DC waits for a recurring call's first run. With a longer
+   * delay, the executor reports the expected result at once.
    */
   static final long MAX_AWAITED_DELAY_MILLIS = 30_000;
 
@@ -111,7 +110,7 @@ public final class ExecutorMachine
     return draft.step();
   }
 
-  /** Reports a recurring call's expected result in advance. Its runs report only changes. */
+  /** Reports a recurring call's expected result without waiting for a run to produce it. */
   static ManagedResource confirmed(ExecutorStepBuilder draft, ManagedResource resource, Call call) {
     RecordedResult entry = call.unrun(new Outcome(call.order().key().targetRc(), Outcome.DONE, ""));
     draft.act(new Tell(entry));
@@ -188,7 +187,10 @@ public final class ExecutorMachine
     return draft.step();
   }
 
-  /** Removes a failure. A failed monitor's timer restarts, so the clean-up's probe runs first. */
+  /**
+   * Removes a failure that was cleaned up. If a monitor reported the failure, restarts the
+   * monitor's timer, so that the probe after the clean-up runs before the next monitor.
+   */
   private static void forgetFailure(
       ExecutorStepBuilder draft, ManagedResource resource, RecordedResult failure) {
     draft.put(resource.withoutFailure(failure));
@@ -290,8 +292,8 @@ public final class ExecutorMachine
       for (Recurrence recurrence : resource.recurring().values()) {
         if (recurrence.call().id() == callId && !resource.isActive(callId)) {
           ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
-          // A first run has waited for its start-delay. The DC may have changed meanwhile, so run
-          // it under the current epoch.
+          // A call's first run comes here after its start-delay. Give it the current epoch, since
+          // the DC may have changed during the delay.
           Call call = recurrence.call();
           draft.put(resource.queue(call.again() ? call : call.under(state.epoch())));
           return draft.step();
@@ -333,7 +335,7 @@ public final class ExecutorMachine
     if (call.operation().canBeRepeated()) {
       Call anew = call.operation().isRecurring() ? call : call.withFailures(0);
       ManagedResource queued = resource.idle().queueFirst(anew);
-      // Repeat the call only if it has reported before, or if its DC has not been replaced.
+      // Drop the call if its DC was replaced, unless an earlier run has reported a result.
       boolean obeyed = call.again() || call.epoch().equals(draft.state().epoch());
       return obeyed ? queued : giveUp(draft, queued, ImmutableList.of(anew), Outcome.SUPERSEDED);
     }
@@ -372,7 +374,8 @@ public final class ExecutorMachine
     for (Call call : superseded) {
       draft.act(new Tell(call.unrun(why)));
       if (call.operation().isRecurring()) {
-        // Remove its old result too. The DC would take it as still recurring, and not order it.
+        // Remove the old result too. Otherwise the DC would think that the operation still recurs,
+        // and would not order it again.
         left = left.cease(call.operation()).with(left.history().without(call.operation()));
       }
     }

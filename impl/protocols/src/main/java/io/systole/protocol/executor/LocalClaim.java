@@ -6,9 +6,9 @@ import io.systole.kernel.Task;
 import java.util.Locale;
 
 /**
- * The highest role that a resource may have on an executor's node. Unlike the history, the claim
- * survives a clean-up, an orderly stop of the daemons and a new connection. It ends when the node
- * loses power.
+ * The highest role, such as promoted, that a resource may currently have on an executor's node.
+ * Unlike the history, this claim survives a clean-up, an orderly stop of the daemons and a
+ * reconnect of a remote node. The claim ends when the node loses power.
  *
  * <p>Spec: the field {@code claim} of ExecutorNode.
  */
@@ -17,7 +17,7 @@ public enum LocalClaim {
   STARTED,
   PROMOTED;
 
-  /** The attribute of {@code <lrm_resource>} for a claim that its results do not show. */
+  /** The attribute of {@code <lrm_resource>} that holds a claim which the history omits. */
   public static final String ATTRIBUTE = "claim";
 
   /** The spelling in the CIB and in the journal. */
@@ -48,7 +48,10 @@ public enum LocalClaim {
         : this;
   }
 
-  /** The claim after a monitor. Only a probe lowers it: a failed resource may be active. */
+  /**
+   * The claim after a monitor. Only a probe lowers the claim, since a resource whose recurring
+   * monitor fails may still be active.
+   */
   private LocalClaim afterMonitor(RecordedResult entry) {
     Outcome outcome = entry.outcome();
     boolean done = outcome.opStatus() == Outcome.DONE;

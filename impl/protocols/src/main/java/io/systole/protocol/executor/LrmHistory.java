@@ -70,8 +70,8 @@ public final class LrmHistory {
   }
 
   /**
-   * Whether the history fails to show the claim: it has no last result, or ends with a failed
-   * operation, such as a demotion, while the resource may still be promoted.
+   * Whether the claim cannot be read from the history. Either there is no last result, or the
+   * resource may still be promoted after a failed last operation, such as a demotion.
    */
   private static boolean hidesClaim(ManagedResource resource) {
     return resource

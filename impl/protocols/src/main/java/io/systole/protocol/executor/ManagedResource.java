@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  * @param waiting calls in the order in which they will run
  * @param unwanted whether the running call's result is no longer needed
  * @param recurring the recurring calls, whether running, queued or waiting for their timer
- * @param started the order that started the active resource, or the probe that found it. A stop
- *     must use this order's agent and parameters even if the configuration has changed, because
- *     only they name the address or mount that is up.
+ * @param started the order that started the resource, or the probe that found it active. A stop
+ *     uses this order's agent and parameters even if the configuration has changed since. For
+ *     example, the IP address to remove is the one that the start has added.
  */
 @RecordBuilder
 public record ManagedResource(
@@ -128,7 +128,7 @@ public record ManagedResource(
     return call.operation().task() != Task.MONITOR && !call.operation().isNotification();
   }
 
-  /** The order with the agent and parameters under which the resource may be active here. */
+  /** The order that shows with which agent and parameters the resource may be active here. */
   public Optional<OperationOrder> holdingOrder() {
     return started
         .or(() -> running.map(Call::order))
@@ -213,10 +213,10 @@ public record ManagedResource(
   }
 
   /**
-   * Returns the history entry for a result. A reload is recorded as the start or promotion that led
-   * to the current role. A demotion or migration keeps the call id of the promotion or start that
-   * it replaces, since that id proves the recovery from an older failure. A probe that finds the
-   * resource active is recorded with the parameters of the last start.
+   * Returns the history entry for a result. A reload is recorded as a start, or as a promotion if
+   * the resource is promoted. A demotion or migration keeps the call id of the promotion or start
+   * before it, as proof that the resource has recovered from an older failure. A probe that finds
+   * the resource active is recorded with the parameters of the last start.
    */
   RecordedResult recorded(RecordedResult entry) {
     if (entry.order().operation().isProbe() && entry.outcome().findsActive()) {
@@ -259,8 +259,8 @@ public record ManagedResource(
   }
 
   /**
-   * Repeats the running probe with the parameters of the last start. The repeated probe's order
-   * becomes {@code started}.
+   * Queues the running probe again, this time with the parameters of the last start. The new order
+   * is also stored in {@code started}, by which {@code repeatsProbe} recognises it.
    */
   ManagedResource probeAsStarted() {
     Call probe = running.orElseThrow();
@@ -277,8 +277,8 @@ public record ManagedResource(
   }
 
   /**
-   * Records the result of the running call. The parameters of the last start are dropped if a probe
-   * with them fails, since they may name a program that is gone.
+   * Records the result of the running call. If a probe with the last start's parameters fails,
+   * these parameters are forgotten, since they may name a program that no longer exists.
    *
    * <p>Spec: ParametersNode!Ended.
    */

@@ -37,8 +37,8 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
   }
 
   /**
-   * Whether this operation ends the resource's role, so that its recurring operations would report
-   * a failure. A remote connection stays up and monitored until the stop after its migration.
+   * Whether the recurring operations must end first, since they would fail after this change of
+   * role. A remote connection is still monitored after {@code migrate_to}, until it is stopped.
    */
   public boolean endsRecurring(boolean ofConnection) {
     return !isRecurring()
@@ -61,7 +61,6 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
     return task() == Task.MONITOR && !isRecurring();
   }
 
-  /** Whether the operation is a probe or a recurring monitor. */
   boolean isMonitor() {
     return task() == Task.MONITOR;
   }

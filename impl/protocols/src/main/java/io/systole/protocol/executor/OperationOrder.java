@@ -44,7 +44,7 @@ public record OperationOrder(
    */
   public static final String ADMITTED = "CRM_meta_admitted";
 
-  /** The value of {@link #ADMITTED} if a remote node's host runs the executor for it. */
+  /** The value of {@link #ADMITTED} if a cluster node runs the executor for a remote node. */
   public static final String BY_HOST = "host";
 
   private static final String AS_STARTED = "CRM_meta_" + LedgerMarks.AS_STARTED;
@@ -88,7 +88,6 @@ public record OperationOrder(
         parameters);
   }
 
-  /** An {@code <rsc_op>} with one more parameter. */
   public static Element withParameter(Element operation, String name, String value) {
     Element attributes = operation.child("attributes").orElse(Element.of("attributes"));
     return operation
@@ -131,17 +130,17 @@ public record OperationOrder(
     return !agent.isFenceDevice() && (operation.isStart() || operation.task() == Task.PROMOTE);
   }
 
-  /** The greatest call id that the CIB has for the remote node that this order concerns. */
+  /** The greatest call id in the CIB's history of the remote node that this order is for. */
   public long lastRemoteCall() {
     return known(LAST_REMOTE_CALL);
   }
 
-  /** Whether the order runs at once, since its sender limits concurrent operations itself. */
+  /** Whether the order is exempt from the executor's limit, since the sender has applied one. */
   boolean isAdmitted() {
     return parameters.getOrDefault(ADMITTED, "").equals("true") || isAdmittedByHost();
   }
 
-  /** Whether a remote node's host sent the order. It takes a cancelled call for a failure. */
+  /** Whether the sender is a remote node's host, which treats a cancellation as a failure. */
   boolean isAdmittedByHost() {
     return parameters.getOrDefault(ADMITTED, "").equals(BY_HOST);
   }
@@ -152,7 +151,7 @@ public record OperationOrder(
     return asked > 0 ? asked : DEFAULT_TIMEOUT_MILLIS;
   }
 
-  /** The policy for failures. A failed remote connection is lost, so it tolerates none. */
+  /** The policy for failures. A remote connection is lost when it fails, so it gets no retry. */
   public FailurePolicy policy() {
     return FailurePolicy.ofOrder(
         operation.name(),

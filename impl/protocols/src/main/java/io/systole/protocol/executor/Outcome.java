@@ -58,7 +58,7 @@ public record Outcome(
   static final Outcome NEVER_BEGUN =
       new Outcome(OcfResult.ERROR, CANCELLED, "the remote node has not begun this");
 
-  /** The order waited for a call of an earlier connection; the DC may no longer want it. */
+  /** The order was queued behind a call from before a reconnect, and may no longer be wanted. */
   public static final Outcome OUTDATED =
       new Outcome(OcfResult.ERROR, CANCELLED, "it has waited for a call of an earlier connection");
 
@@ -106,7 +106,6 @@ public record Outcome(
             || rcCode == OcfResult.DEGRADED_PROMOTED);
   }
 
-  /** Whether both outcomes have the same exit code and execution status. */
   boolean isSameResult(Outcome other) {
     return rcCode == other.rcCode && opStatus == other.opStatus;
   }

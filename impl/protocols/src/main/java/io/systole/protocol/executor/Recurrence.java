@@ -22,7 +22,6 @@ public record Recurrence(Call call, Optional<Outcome> told) {
     return new Recurrence(call.repeated(), Optional.of(outcome));
   }
 
-  /** Returns this recurrence with the given number of consecutive tolerated failures. */
   Recurrence after(long failures) {
     return new Recurrence(call.withFailures(failures), told);
   }

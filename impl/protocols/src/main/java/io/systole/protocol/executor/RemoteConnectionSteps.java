@@ -13,9 +13,9 @@ final class RemoteConnectionSteps {
   private RemoteConnectionSteps() {}
 
   /**
-   * Handles a new connection to this remote node. Only the claims, with the start's parameters, and
-   * the running calls are kept. A running call still blocks its resource's next call, and its
-   * result changes only the claim.
+   * Handles a new connection to this remote node. Forgets everything except each resource's claim,
+   * the parameters of its last start, and its running call. A running call still blocks the
+   * resource's next call, but its result changes only the claim.
    *
    * <p>Spec: ExecutorNode!Joined.
    */
@@ -37,9 +37,9 @@ final class RemoteConnectionSteps {
   }
 
   /**
-   * Cancels the orders that waited behind a call of an earlier connection, once that call has
-   * ended. The DC did not know of that call, so it could neither hold the orders back nor withdraw
-   * them when maintenance began. The DC now decides again.
+   * Cancels the orders that were queued behind a call from before a reconnect, once that call has
+   * ended, so that the DC plans again. The DC did not know of the call. So it could not delay the
+   * orders, nor withdraw them if maintenance began in the meantime.
    *
    * <p>Spec: ExecutorNode!Ended.
    */

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Gets each resource probed after a time in which no executor watched it (ADR 37).
+ * Has each resource probed again after a restart of the executor (ADR 37).
  *
- * <p>A stopped resource is forgotten, so the DC probes it before starting it anywhere. Any other
- * history has to stay, because the cluster relies on it. For these resources the executor runs a
- * <i>reprobe</i>, and reports the result only if it contradicts the history.
+ * <p>The history of a stopped resource is dropped, so the DC probes the resource before starting it
+ * anywhere. The other histories stay, because the cluster relies on them. The executor checks them
+ * with a probe of its own, a <i>reprobe</i>, and reports only a contradicting result.
  *
  * <p>Spec: ExecutorNode!Reprobed.
  */
@@ -57,9 +57,9 @@ final class Reprobes {
   }
 
   /**
-   * Lets an interrupted call count as running while its agent may still run on a remote node. If
-   * the call failed now, the DC would order a stop. That stop would wait in a queue on the remote
-   * node, and could not be withdrawn.
+   * Keeps an interrupted call running until its agent on the remote node has ended. If the call
+   * failed now, the DC would order a stop, which would be queued on the remote node behind the
+   * agent and could not be withdrawn.
    */
   static ManagedResource await(ExecutorStepBuilder draft, ManagedResource resource) {
     Call call = resource.running().orElseThrow();
@@ -68,8 +68,8 @@ final class Reprobes {
   }
 
   /**
-   * Handles a reprobe's result. If it contradicts the history, the resource's monitors run at once
-   * and report a failure. Without monitors, the reprobe's result is reported.
+   * Handles a reprobe's result. If the result contradicts the history, the resource's monitors run
+   * at once to report the failure. Without monitors, the result itself is reported.
    */
   static void ended(ExecutorStepBuilder draft, ManagedResource resource, RecordedResult found) {
     boolean news =
@@ -95,7 +95,7 @@ final class Reprobes {
     }
   }
 
-  /** Cancels an active resource's reprobe, which may hang, so that the stop need not wait. */
+  /** Before a stop, cancels the reprobe of an active resource, since the reprobe may hang. */
   static ManagedResource beforeStop(ExecutorStepBuilder draft, ManagedResource resource) {
     if (resource.history().last().filter(RecordedResult::showsStopped).isPresent()) {
       return resource;
@@ -112,8 +112,8 @@ final class Reprobes {
   }
 
   /**
-   * Whether the history of a stopped resource may be dropped. It never may on a remote node, since
-   * the CIB keeps all results that such a node has reported.
+   * Whether the history of a stopped resource may be dropped. Always false on a remote node, since
+   * the CIB keeps all results that a remote node has reported.
    */
   private static boolean mayBeForgotten(ManagedResource resource, RecordedResult last) {
     return resource.history().failure().isEmpty()

@@ -9,8 +9,8 @@ import io.systole.protocol.executor.ExecutorEffect.TellTolerated;
 import java.util.Objects;
 
 /**
- * Retries an operation after a failure that may be temporary. The failure enters no history, so the
- * DC sees one longer operation, or a monitor whose result stays the same (ADR 69).
+ * Retries an operation after a failure that may be temporary (ADR 69). The failure enters no
+ * history. To the DC, a retried start just takes longer, and a retried monitor stays successful.
  *
  * <p>Spec: {@code Stumbled} of ExecutorNode and of MonitorsNode.
  */
@@ -77,9 +77,9 @@ final class Tolerance {
   }
 
   /**
-   * Whether a failing monitor may be shown as successful while it is retried. On its first run the
-   * expected result is reported instead, which must neither hide an earlier failure nor show the
-   * resource as stopped.
+   * Whether a failing monitor may be shown as successful while it is retried. If the first run
+   * fails, the expected result would be reported in its place. This is not allowed if the expected
+   * result is "not running", or would hide an earlier failure.
    */
   private static boolean countsAsGood(ManagedResource resource, Call call) {
     OperationOrder order = call.order();

@@ -7,27 +7,28 @@ import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /**
- * The resources whose monitor runs early on evidence. The journal does not store this: the
- * controller sends the list to each new executor, which probes all resources anyway.
+ * The resources whose monitor runs early when their process ends. The list is not in the journal: a
+ * restarted executor receives it from the controller, and probes all resources anyway.
  *
  * @param wanted the ids of the primitives, without instance numbers
- * @param hints the hints that no monitor has answered yet, by resource
+ * @param hints for each resource, a watch's report that no monitor has checked yet
  */
 public record Watches(ImmutableSortedSet<String> wanted, TreePMap<String, Hint> hints) {
 
   static final Watches NONE = new Watches(ImmutableSortedSet.of(), TreePMap.empty());
 
   /**
-   * A sign that a resource may have failed.
+   * A watch's report that a resource may have failed.
    *
-   * @param evidence a text such as "process 812 (nginx) has ended"; empty if there is none
-   * @param missed whether the running monitor began before the hint arrived
+   * @param evidence a text such as "process 812 (nginx) has ended", or empty
+   * @param missed whether the running monitor began before the report arrived
    */
   public record Hint(String evidence, boolean missed) {}
 
   /**
-   * The monitor that runs early when the resource's process ends: the most frequent one that last
-   * found it active, as expected. Empty if not watched. Spec: MonitorsNode!IsWatched.
+   * The monitor that runs early when the resource's process ends; empty if not watched. Of the
+   * monitors whose last result was "active" as expected, the one with the shortest interval is
+   * chosen. Spec: MonitorsNode!IsWatched.
    */
   Optional<Call> monitor(ManagedResource resource) {
     if (!wanted.contains(primitive(resource.id()))) {

@@ -17,7 +17,7 @@ public record AgentAbilities(
     ImmutableSortedSet<String> unfencing,
     ImmutableSortedSet<String> onTarget) {
 
-  /** Before the metadata of any agent is known. */
+  /** The abilities while the metadata of no agent is known yet. */
   public static final AgentAbilities UNKNOWN =
       new AgentAbilities(ImmutableSortedMap.of(), ImmutableSortedSet.of(), ImmutableSortedSet.of());
 
@@ -33,8 +33,8 @@ public record AgentAbilities(
   }
 
   /**
-   * Whether the agent's devices switch power rather than storage. Unlike {@link #can}, this is
-   * false for unknown metadata: a running node that gets its storage back can destroy data.
+   * Whether the agent's devices switch power rather than storage. Unlike {@link #can}, returns
+   * false for unknown metadata: turning storage back on for a running node could destroy data.
    */
   boolean switchPower(String agent) {
     return actions.containsKey(agent) && !unfencing.contains(agent);

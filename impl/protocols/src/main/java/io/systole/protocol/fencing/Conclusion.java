@@ -46,7 +46,6 @@ public record Conclusion(
     return ORDER.compare(this, other);
   }
 
-  /** Returns the conclusion that ranks higher. */
   Conclusion merge(Conclusion other) {
     return compareTo(other) >= 0 ? this : other;
   }

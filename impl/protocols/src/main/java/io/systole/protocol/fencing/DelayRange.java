@@ -21,7 +21,6 @@ public record DelayRange(
     max = max.compareTo(base) < 0 ? base : max;
   }
 
-  /** A range that is the same for all nodes. */
   public DelayRange(Duration base, Duration max) {
     this(base, max, ImmutableSortedMap.of());
   }

@@ -46,7 +46,6 @@ public record DeviceCall(
     return new DeviceCall(order, device, terms, attemptsLeft, newStatus);
   }
 
-  /** This call after an attempt that has failed. */
   DeviceCall failed(Duration took) {
     return new DeviceCall(order, device, terms.after(took), attemptsLeft - 1, status);
   }

@@ -20,7 +20,10 @@ final class DeviceChoice {
    */
   record Candidate(Attempt attempt, Offer offer, Duration budget) {}
 
-  /** Prefers verified access, then a peer other than the target, then priority, then name. */
+  /**
+   * Prefers the peer on which the device is started, then a peer other than the target, then the
+   * greater priority, then the lesser name.
+   */
   private static Comparator<Candidate> preference(NodeName target) {
     return Comparator.comparingInt((Candidate c) -> c.offer().verified() ? 0 : 1)
         .thenComparingInt(c -> c.attempt().peer().equals(target) ? 1 : 0)

@@ -32,8 +32,8 @@ record DeviceParameters(ImmutableSortedMap<String, String> all) {
   private static final Duration LONGEST = Duration.ofDays(1);
 
   /**
-   * Translates the legacy parameter {@code action}. Its value becomes the agent's action for a
-   * reboot and, unless the value is {@code off}, also for turning a node off.
+   * Translates the legacy parameter {@code action} into {@code pcmk_reboot_action} and, unless the
+   * value is {@code off}, also into {@code pcmk_off_action}.
    */
   static DeviceParameters of(SortedMap<String, String> configured) {
     SortedMap<String, String> all = new TreeMap<>(configured);

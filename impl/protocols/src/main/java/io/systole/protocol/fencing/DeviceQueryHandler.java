@@ -20,7 +20,7 @@ final class DeviceQueryHandler {
 
   private DeviceQueryHandler() {}
 
-  /** Spec: {@code Fencing!DeliverQuery}. */
+  /** Records the operation, and offers devices if asked. Spec: {@code Fencing!DeliverQuery}. */
   static Step<FencingState, FencingEffect> asked(FencingState state, NodeName sender, Query query) {
     FencingRecord operation = query.operation();
     if (!operation.id().originator().equals(sender)) {
@@ -37,7 +37,7 @@ final class DeviceQueryHandler {
         .step();
   }
 
-  /** Makes the operation the one that others with its target and action wait for, if none is. */
+  /** Records the first pending operation for a target and action. Later ones wait for it. */
   private static FencingState leading(FencingState state, FencingRecord operation) {
     return state.leading().containsKey(operation.aim())
         ? state
@@ -68,9 +68,9 @@ final class DeviceQueryHandler {
   }
 
   /**
-   * Whether the device's agent must be asked before this node replies to a query. For {@code on} it
-   * must be known whether the device unfences: a power switch that is used instead of a storage
-   * switch would succeed and change nothing.
+   * Whether the device's agent must be asked before this node replies to a query. A query for
+   * {@code on} needs to know whether the device unfences. Otherwise a power switch might be used in
+   * place of a storage switch, and would succeed without unfencing the node.
    */
   private static boolean mustAsk(FenceDevice device, Aim aim) {
     boolean unknown =
@@ -80,7 +80,7 @@ final class DeviceQueryHandler {
     return unknown || device.hosts().mustAsk();
   }
 
-  /** Spec: {@code Fencing!AnswerDevice}. */
+  /** Replies to the query once all agents have answered. Spec: {@code Fencing!AnswerDevice}. */
   static Step<FencingState, FencingEffect> answered(
       FencingState state, FencingEvent.DeviceAnswered answer) {
     OperationId id = answer.operation();

@@ -33,7 +33,7 @@ final class DeviceSequencer {
     return next(state, round, round.own().map(start::after).orElse(start));
   }
 
-  /** Begins with a device of this node. */
+  /** Begins a fencing with this node's device {@code offer}, without waiting for the peers. */
   static PartialStep tryOwn(FencingState state, Round round, Offer offer) {
     Attempt attempt = new Attempt(state.self(), offer.device(), offer.mapped(round.aim().action()));
     return next(
@@ -60,9 +60,9 @@ final class DeviceSequencer {
   }
 
   /**
-   * The epoch that authorises the next request. It is empty once a reboot has switched a device
-   * off: the level must then finish under any DC, or the target would stay off. Spec: {@code
-   * FencingNode!Authority}.
+   * The DC's epoch, which is checked before the next device call. Empty once a reboot has switched
+   * a device off: the level must then finish even if the DC is replaced, or the target would stay
+   * off. Spec: {@code FencingNode!Authority}.
    */
   private static Optional<Epoch> authority(Round round, Progress progress) {
     boolean begun = round.aim().action() == FencingAction.REBOOT && progress.covered().isPresent();
@@ -104,7 +104,7 @@ final class DeviceSequencer {
         state, progress.trouble().isEmpty() ? nobody : progress.trouble());
   }
 
-  /** Spec: {@code Fencing!DeliverExecuted}. */
+  /** Continues a fencing with a device call's result. Spec: {@code Fencing!DeliverExecuted}. */
   static Step<FencingState, FencingEffect> executed(
       FencingState state, NodeName sender, Executed executed) {
     if (!executed.call().operation().originator().equals(state.self())) {
@@ -115,7 +115,6 @@ final class DeviceSequencer {
         .orElseGet(() -> Step.refuse(state, FencingRefusal.UNKNOWN_OPERATION));
   }
 
-  /** Handles a peer's result, if a round waits for it. */
   static Optional<PartialStep> answered(FencingState state, NodeName sender, Executed executed) {
     Optional<Round> known = state.round(executed.call().operation());
     if (known.isEmpty()
@@ -131,7 +130,7 @@ final class DeviceSequencer {
         });
   }
 
-  /** Spec: {@code Fencing!ExecuteTimeout}. */
+  /** Fails a device call that got no answer in time. Spec: {@code Fencing!ExecuteTimeout}. */
   static Step<FencingState, FencingEffect> timedOut(FencingState state, CallId call) {
     Optional<Round> known = state.round(call.operation());
     if (known.isEmpty()

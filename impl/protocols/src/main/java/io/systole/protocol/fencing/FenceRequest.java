@@ -14,9 +14,9 @@ import java.util.Optional;
  * @param epoch the DC's epoch, if the client is a DC
  * @param isConfirmed whether an administrator confirms that the target is off, so that no device is
  *     needed
- * @param isEarly whether the DC asks while it opens its epoch. The DC has then just received the
- *     votes of all members, so its view is current.
- * @param boot see {@link FencingRecord#boot}
+ * @param isEarly whether the DC asks right after its election, while it opens its epoch. All
+ *     members have then just voted, so the DC's view is current.
+ * @param boot the target's boot id; see {@link FencingRecord#boot}
  */
 public record FenceRequest(
     long handle,

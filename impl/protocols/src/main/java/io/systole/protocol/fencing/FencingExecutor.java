@@ -22,7 +22,7 @@ final class FencingExecutor {
 
   private FencingExecutor() {}
 
-  /** Spec: {@code Fencing!DeliverExecute}. */
+  /** Accepts or refuses a request to use a device. Spec: {@code Fencing!DeliverExecute}. */
   static Step<FencingState, FencingEffect> ordered(
       FencingState state, NodeName sender, Execute order) {
     OperationId operation = order.call().operation();
@@ -71,7 +71,6 @@ final class FencingExecutor {
     return new Executed(order.call(), AgentOutcome.FAILED, reason, ImmutableSortedSet.of());
   }
 
-  /** Accepts a new request that has passed all checks. */
   static PartialStep accept(FencingState state, Execute order) {
     FenceDevice device = device(state, order);
     DelayRange delay = device.delay().of(order.aim().target());
@@ -88,7 +87,7 @@ final class FencingExecutor {
         : PartialStep.to(accepted, new StartTimer(new DelayTimer(order.call()), delay.base()));
   }
 
-  /** Spec: {@code Fencing!DrawDelay}. */
+  /** Starts the timer for a call's random delay. Spec: {@code Fencing!DrawDelay}. */
   static Step<FencingState, FencingEffect> delayDrawn(
       FencingState state, CallId call, Duration delay) {
     return state.call(call).filter(c -> c.status() instanceof CallStatus.Delayed).isPresent()
@@ -96,7 +95,7 @@ final class FencingExecutor {
         : Step.refuse(state, FencingRefusal.UNKNOWN_OPERATION);
   }
 
-  /** Spec: {@code Fencing!DelayTimeout}. */
+  /** Queues a call whose delay has passed. Spec: {@code Fencing!DelayTimeout}. */
   static Step<FencingState, FencingEffect> delayOver(FencingState state, CallId id) {
     Optional<DeviceCall> call =
         state.call(id).filter(c -> c.status() instanceof CallStatus.Delayed);
@@ -106,7 +105,7 @@ final class FencingExecutor {
         : Step.refuse(state, FencingRefusal.STALE_TIMER);
   }
 
-  /** Spec: {@code Fencing!FinishAgent}. */
+  /** Reports an agent's result, or retries the agent. Spec: {@code Fencing!FinishAgent}. */
   static Step<FencingState, FencingEffect> finished(
       FencingState state, FencingEvent.AgentFinished event) {
     Optional<DeviceCall> running = state.call(event.call()).filter(DeviceCall::isRunning);

@@ -48,7 +48,6 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
     return merge(ImmutableList.of(record));
   }
 
-  /** The pending operations that match {@code which}, oldest first. */
   public ImmutableList<FencingRecord> pending(Predicate<FencingRecord> which) {
     return records.values().stream()
         .filter(FencingRecord::isPending)
@@ -79,8 +78,8 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
   }
 
   /**
-   * Whether a fencing may explain why the node is missing in this epoch: one is pending, or has
-   * succeeded in the previous epoch or later. The node must then not be rebooted, since that could
+   * Whether the node may be missing because of a fencing that is pending, or that has succeeded
+   * since the epoch before {@code epoch}. Such a node must not be rebooted, since the reboot could
    * undo an administrator's {@code off}.
    */
   public boolean explainsLoss(NodeName node, Epoch epoch) {

@@ -20,7 +20,7 @@ final class FencingHistoryHandler {
 
   private FencingHistoryHandler() {}
 
-  /** Spec: {@code Fencing!DeliverResult}. */
+  /** Records a fencing's result, and notifies clients. Spec: {@code Fencing!DeliverResult}. */
   static Step<FencingState, FencingEffect> concluded(
       FencingState state, NodeName sender, Result result) {
     FencingRecord record = result.record();
@@ -49,7 +49,7 @@ final class FencingHistoryHandler {
         : over.and(new ReplyToClient(own.get().request().handle(), record));
   }
 
-  /** Spec: {@code History!DeliverHistory}. */
+  /** Merges a peer's history into this fencer's. Spec: {@code History!DeliverHistory}. */
   static Step<FencingState, FencingEffect> told(FencingState state, NodeName sender, History told) {
     FencingState aware = told.epoch().map(state::withEpoch).orElse(state);
     FencingHistory merged = state.history().merge(FencingHistory.of(told.records()));
@@ -72,18 +72,18 @@ final class FencingHistoryHandler {
   }
 
   /**
-   * Whether an operation that this fencer's previous process began is still pending. This fencer
-   * must then send its history again. A peer that learned of the operation only after the first
-   * history would otherwise wait for its end until the view changes.
+   * Whether an operation from before this fencer's restart is still pending. If so, the fencer
+   * sends its history again, which shows the peers that the operation is lost. A peer that learned
+   * of the operation late would otherwise keep it pending until the view changes.
    */
   private static boolean hasOldOfOurs(FencingState state) {
     return !state.history().pending(r -> isOf(r, state.self(), state.incarnation())).isEmpty();
   }
 
   /**
-   * Ends this node's rounds according to a peer's history. A decision of this node that appears
-   * there counts as delivered. An operation that the peers presumed lost during a partition is
-   * failed, so that the clients of all nodes receive the same result.
+   * Ends this node's fencings that the merged history shows as ended. If the history has this
+   * node's decision, the client is answered. If the peers presumed the fencing lost during a
+   * partition, it fails here too, so that the clients of all nodes receive the same result.
    */
   private static PartialStep settleOwn(FencingState state) {
     return PartialStep.to(state)
@@ -101,7 +101,7 @@ final class FencingHistoryHandler {
         : FencingOriginator.conclude(state, round, FencingOriginator.failed(state, reason));
   }
 
-  /** Whether the operation comes from another process of {@code node} than the current one. */
+  /** Whether the operation was begun by {@code node}, but not by its current fencer process. */
   private static boolean isOf(FencingRecord record, NodeName node, long presentIncarnation) {
     return record.id().originator().equals(node) && record.id().incarnation() != presentIncarnation;
   }
@@ -121,7 +121,7 @@ final class FencingHistoryHandler {
     return PartialStep.to(state, new NotifySubscribers(record));
   }
 
-  /** Spec: {@code Fencing!ChangeView}. */
+  /** Sends the history, and resumes this node's fencings. Spec: {@code Fencing!ChangeView}. */
   static Step<FencingState, FencingEffect> viewChanged(FencingState state, View view) {
     FencingState fresh =
         state
@@ -166,7 +166,6 @@ final class FencingHistoryHandler {
         .then(FencingHistoryHandler::tidy);
   }
 
-  /** Removes the operations that have ended from {@code FencingState.leading}. */
   private static FencingState unled(FencingState state) {
     return state.withLeading(
         ImmutableSortedMap.copyOf(Maps.filterValues(state.leading(), state.history()::isPending)));

@@ -116,7 +116,10 @@ public final class FencingInvariants {
                 || running(state, call.device()) <= call.device().actionLimit());
   }
 
-  /** Counts the device's agents that run with these settings, as a limit may be lowered later. */
+  /**
+   * Counts a device's running agents, but not those started under other device settings. A lowered
+   * limit does not apply to agents that already run.
+   */
   private static long running(FencingState state, FenceDevice device) {
     return state.calls().values().stream()
         .filter(c -> c.isRunning() && c.device().equals(device))

@@ -25,25 +25,29 @@ import io.systole.protocol.fencing.FencingTimer.QueryTimer;
 import io.systole.protocol.fencing.FencingTimer.RoundTimer;
 
 /**
- * One fencer. A round goes like this:
+ * The state machine of one node's fencer. Each request to fence a node starts a fencing round:
  *
  * <ol>
- *   <li>A client asks; its fencer, the originator, asks all peers but the target who can do it.
- *   <li>Each replies with the devices that it could use.
- *   <li>The originator orders the best peer to use its best device, and after a failure the next.
- *   <li>The peer runs the agent and reports the result.
- *   <li>The originator decides and sends the result to all; each fencer notifies its own clients.
- *       An administrator is notified of a success before that.
+ *   <li>The client's fencer, the <i>originator</i>, asks all peers except the target which devices
+ *       they have for the target.
+ *   <li>Each peer replies with the devices that it could use.
+ *   <li>The originator asks the peer with the best device to use that device. After a failure, the
+ *       originator tries the next device.
+ *   <li>The peer runs the device's agent, and reports the agent's result.
+ *   <li>The originator decides whether the fencing has succeeded, and sends the decision to all
+ *       fencers, which notify their clients. An administrator who requested the fencing learns of a
+ *       success without waiting for this message.
  * </ol>
  *
- * <p>If a node is lost and the coordinator's own fencer has the best device, that is tried first,
- * without steps 2 and 3 ({@link OwnAttempt}).
+ * <p>If a node is lost and the DC's own fencer has the best device, that fencer first tries the
+ * device without steps 2 and 3 ({@link OwnAttempt}).
  *
- * <p>Promised (spec: {@code Fencing}): a success means that an agent reported it after the request
- * was made; every round ends; each client is answered once; a decision never changes.
+ * <p>A fencing succeeds only if an agent has reported success after the request was made. Every
+ * fencing round ends, each client is answered once, and a decision never changes. These guarantees
+ * are specified in {@code Fencing}.
  *
- * <p>The specification has no confirmation by an administrator. That takes the place of the agent's
- * success, for the operations alone that were asked for before it.
+ * <p>Outside the specification, an administrator can confirm that a target is off. The confirmation
+ * counts like an agent's success, but only for operations that were requested earlier.
  */
 public final class FencingMachine implements Machine<FencingState, FencingEvent, FencingEffect> {
 
@@ -69,7 +73,7 @@ public final class FencingMachine implements Machine<FencingState, FencingEvent,
     };
   }
 
-  /** Spec: {@code Fencing!ConfigureDevices}. */
+  /** Replaces this node's devices and levels. Spec: {@code Fencing!ConfigureDevices}. */
   private static Step<FencingState, FencingEffect> configure(
       FencingState state, DevicesConfigured configured) {
     if (state.isStale(configured.epoch())) {

@@ -41,8 +41,8 @@ public sealed interface FencingMessage {
   /**
    * The result of an {@code Execute} message.
    *
-   * @param covered the other pending operations with the same aim that the peer knew of when its
-   *     agent ended. The agent's success came after their requests, so it serves them too.
+   * @param covered other operations with the same target and action that were pending when the
+   *     agent ended. They were requested before the agent's success, so it counts for them too.
    */
   record Executed(
       CallId call, AgentOutcome outcome, String reason, ImmutableSortedSet<OperationId> covered)
@@ -51,8 +51,8 @@ public sealed interface FencingMessage {
   /**
    * The originator's decision, which ends an operation.
    *
-   * @param covered other operations that the same success serves
-   * @param byHand whether an administrator confirmed the fencing, which ends the covered operations
+   * @param covered other operations against the target for which this success counts too
+   * @param byHand whether an administrator confirmed the fencing, which ends all of {@code covered}
    */
   record Result(FencingRecord record, ImmutableSortedSet<OperationId> covered, boolean byHand)
       implements FencingMessage {
@@ -69,9 +69,10 @@ public sealed interface FencingMessage {
   }
 
   /**
-   * The sender's history, sent at the beginning of each view.
+   * The sender's fencing history, sent at the beginning of each view.
    *
-   * @param incarnation identifies the sender's process; operations of its other processes are lost
+   * @param incarnation identifies the sender's process. Pending operations of the sender's earlier
+   *     processes count as lost.
    * @param epoch the greatest epoch that the sender has seen, for fencers that have just started
    */
   record History(long incarnation, Optional<Epoch> epoch, ImmutableList<FencingRecord> records)

@@ -187,7 +187,6 @@ public final class FencingMessageCodec {
     return builder.build();
   }
 
-  /** Reads an offer that {@link #offer(Offer)} has written. */
   public static Offer offer(Element element) {
     ImmutableSortedMap.Builder<FencingAction, Duration> budgets = ImmutableSortedMap.naturalOrder();
     for (FencingAction action : FencingAction.values()) {

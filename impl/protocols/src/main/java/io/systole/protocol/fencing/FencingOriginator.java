@@ -34,7 +34,7 @@ final class FencingOriginator {
 
   private FencingOriginator() {}
 
-  /** Spec: {@code Fencing!RequestFencing}. */
+  /** Opens a fencing round for a client's request. Spec: {@code Fencing!RequestFencing}. */
   static Step<FencingState, FencingEffect> requested(FencingState state, FenceRequest request) {
     if (request.epoch().filter(state::isStale).isPresent()) {
       return Step.refuse(state, FencingRefusal.STALE_EPOCH);
@@ -87,7 +87,7 @@ final class FencingOriginator {
         .and(new Multicast(new Query(operation, ImmutableSortedSet.of(), round.request().epoch())));
   }
 
-  /** A confirmation also serves all pending operations that turn off or reboot the target. */
+  /** The verdict on a manual confirmation. It covers each pending off or reboot of the target. */
   private static Verdict confirmed(FencingState state, FenceRequest request) {
     ImmutableSortedSet<OperationId> waiting =
         state
@@ -145,7 +145,7 @@ final class FencingOriginator {
         .then(s -> announce(s, round.in(new Announced())));
   }
 
-  /** Continues a round when its own query is delivered. */
+  /** Continues a fencing round of this node when its query comes back from the engine. */
   static PartialStep queryDelivered(FencingState state, Query query) {
     Optional<Round> announced =
         state.round(query.operation().id()).filter(r -> r.phase() instanceof Announced);
@@ -160,7 +160,7 @@ final class FencingOriginator {
       return PartialStep.to(state.with(round.in(new Following(leader))));
     }
     if (query.expected().isEmpty()) {
-      // If this node's own device has failed, wait: a second query to the peers is on its way.
+      // After this node's own device has failed, ignore the first query, which asked no peer.
       return round.own().isPresent()
           ? PartialStep.to(state)
           : begin(state, round, ImmutableSortedMap.of());
@@ -170,7 +170,7 @@ final class FencingOriginator {
         new StartTimer(new QueryTimer(round.id()), queryTime(round.request())));
   }
 
-  /** Spec: {@code Fencing!DeliverQueryReply}. */
+  /** Collects a peer's offers of devices. Spec: {@code Fencing!DeliverQueryReply}. */
   static Step<FencingState, FencingEffect> replied(
       FencingState state, NodeName sender, QueryReply reply) {
     if (!reply.operation().originator().equals(state.self())) {
@@ -213,7 +213,7 @@ final class FencingOriginator {
     return PartialStep.to(state, new StartTimer(new RoundTimer(round.id()), time));
   }
 
-  /** Spec: {@code Fencing!RoundTimeout}. */
+  /** Ends a fencing whose overall timeout has expired. Spec: {@code Fencing!RoundTimeout}. */
   static Step<FencingState, FencingEffect> roundTimedOut(FencingState state, OperationId id) {
     Optional<Round> known = state.round(id).filter(r -> !(r.phase() instanceof Concluding));
     if (known.isEmpty()) {
@@ -318,7 +318,6 @@ final class FencingOriginator {
     };
   }
 
-  /** Cancels the timer of the round's current phase. */
   static PartialStep leavePhase(FencingState state, Round round) {
     return switch (round.phase()) {
       case Querying _ -> PartialStep.to(state, new CancelTimer(new QueryTimer(round.id())));

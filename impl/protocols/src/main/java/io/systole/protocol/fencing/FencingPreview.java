@@ -53,11 +53,7 @@ public final class FencingPreview {
     return Offer.of(device, operation, state.self());
   }
 
-  /**
-   * The levels in the order in which they would be tried.
-   *
-   * @param offers the devices that each peer could use
-   */
+  /** Predicts the device calls of each of {@code levels}, given each peer's {@code offers}. */
   public static ImmutableList<Level> levels(
       Aim aim,
       ImmutableList<FencingLevel> levels,

@@ -11,12 +11,12 @@ import java.util.stream.Stream;
  *
  * @param client the name of the requesting client
  * @param startedMillis the time of the request, by the originator's clock, since 1970
- * @param asOf the greatest epoch that the originator had seen at the request. The result proves
- *     nothing once the target has taken part in a greater epoch.
+ * @param asOf the greatest epoch that the originator had seen at the time of the request. Once the
+ *     target has joined in a greater epoch, a success no longer proves that the target is off.
  * @param timeout the client's timeout, if any, for each device without a configured timeout
  * @param conclusion absent while the operation is pending
- * @param boot the target's boot id, or an empty text if the originator did not know it. Absent if
- *     an older version has made the record or passed it on.
+ * @param boot the target's boot id, or an empty text if the originator did not know the id. Absent
+ *     if an older release has made or forwarded the record.
  */
 public record FencingRecord(
     OperationId id,
@@ -35,7 +35,6 @@ public record FencingRecord(
     client = client.length() > MAX_CLIENT ? client.substring(0, MAX_CLIENT) : client;
   }
 
-  /** A record without the target's boot id. */
   public FencingRecord(
       OperationId id,
       Aim aim,

@@ -86,7 +86,7 @@ public record FencingState(
     return Optional.ofNullable(calls.get(id));
   }
 
-  /** The history, plus the successes that a client already knows but the peers do not yet. */
+  /** The history, plus successes that were reported to a client but not yet to the peers. */
   public FencingHistory historyAsTold() {
     FencingHistory told = history;
     for (Round round : rounds.values()) {

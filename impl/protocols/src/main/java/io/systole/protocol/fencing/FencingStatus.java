@@ -1,11 +1,11 @@
 package io.systole.protocol.fencing;
 
 /**
- * How a fencing operation ended, in ascending rank.
+ * How a fencing operation ended. When histories are merged, a later constant wins.
  *
- * <p>Only the originator decides between {@link #FAILED} and {@link #SUCCEEDED}, and it decides
- * once. The other fencers presume {@link #LOST} when they lose the originator. If the originator
- * returns with a decision, the decision replaces the presumption.
+ * <p>Only the originator, the fencer whose client asked, decides between {@link #FAILED} and {@link
+ * #SUCCEEDED}, and it decides once. If the originator disappears, the other fencers presume {@link
+ * #LOST}. If the originator returns with a decision, the decision replaces {@code LOST}.
  */
 public enum FencingStatus {
   /** The originator was lost before its decision was delivered. Counts as failed. */

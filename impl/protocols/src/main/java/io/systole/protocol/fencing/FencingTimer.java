@@ -9,7 +9,7 @@ public sealed interface FencingTimer {
   /** The longest that an originator waits for a peer to execute. */
   record ExecuteTimer(CallId call) implements FencingTimer {}
 
-  /** The limit for a whole fencing: the client's timeout, extended for the devices. */
+  /** The limit for a whole fencing: the client's timeout, or longer if the devices need it. */
   record RoundTimer(OperationId operation) implements FencingTimer {}
 
   /** The delay before the executing peer runs a call. */

@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The successful fencings that this fencer can still rely on: it saw them begin, and the target's
- * fencer has not joined since. The dates in the history are not used.
+ * The successful fencings that this fencer can still rely on: those that it saw begin, and whose
+ * target's fencer has not joined since. The timestamps in the history are not used.
  *
  * <p>Specified in {@code spec/witness}.
  *
  * @param watched the targets of pending operations. One run of an agent can serve several
- *     operations, so all operations against a target count from the start of the first.
+ *     operations, so all operations against a target count as begun when the first one began.
  * @param valid the last success of each target
  */
 public record FencingWitness(
@@ -30,10 +30,10 @@ public record FencingWitness(
       new FencingWitness(ImmutableSortedMap.of(), ImmutableSortedMap.of());
 
   /**
-   * The period since the first pending operation against a target.
+   * The observation of a target, which begins with the first pending operation against it.
    *
-   * @param began the start of the period, by a monotonic clock
-   * @param returned whether the target's engine has joined since, without its fencer
+   * @param began when the first operation was seen, by a monotonic clock
+   * @param returned whether the target's engine has since joined the view, but not its fencer
    */
   public record Watch(Duration began, boolean returned) {}
 

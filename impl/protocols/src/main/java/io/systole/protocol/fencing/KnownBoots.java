@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The last boot id of each node, for the records of fencings. Fencers send the ids with their
- * histories. Ids have no order in time, so a boot is unknown if two fencers disagree.
+ * The last boot id of each node, which a fencing records for its target. Fencers exchange the ids
+ * with their histories. Of two different ids for a node, neither is known to be the newer one.
  *
  * @param boots the ids by node; {@link #UNKNOWN} after a conflict, until the node reports its id
  * @param members the members of the view
@@ -25,7 +25,6 @@ public record KnownBoots(
 
   private static final String BOOT = "boot";
 
-  /** The knowledge of a fencer that has just started. */
   public static KnownBoots initial(NodeName self, String boot) {
     return new KnownBoots(
         ImmutableSortedMap.of(self, boot), ImmutableSortedSet.of(), ImmutableSortedSet.of());
@@ -47,7 +46,7 @@ public record KnownBoots(
     return builder.build();
   }
 
-  /** Takes over the boot ids in a {@code <history>}: the sender's, and those of absent nodes. */
+  /** Adopts from a peer's {@code <history>} the boot ids of the peer and of absent nodes. */
   public KnownBoots after(NodeName sender, Element history) {
     Map<NodeName, String> all = new TreeMap<>(boots);
     all.remove(sender);

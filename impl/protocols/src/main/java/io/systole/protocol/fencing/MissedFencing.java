@@ -5,17 +5,16 @@ import io.systole.kernel.Epoch;
 import java.util.Optional;
 
 /**
- * Detects that this node was fenced during a partition but is still running: a fence device has
- * falsely reported success, or has only cut the node off from its storage. The node was not a
- * member when the operation was announced or when it ended, so it first learns of the operation
- * from a peer's history.
+ * Detects that this node was fenced during a partition but is still running. This happens if a
+ * fence device falsely reports success, or only cuts off storage. The node was absent during the
+ * fencing, so it first learns of the fencing from a peer's history.
  *
- * <p>A fencing concerns this node if it names the node's boot. A fencing whose originator knew no
- * boot does not count, since it cannot be distinguished from a fencing that did reset the node.
+ * <p>Only a fencing that records the node's current boot id counts. If the recorded id is unknown,
+ * the fencing may well have reset the node, and does not count.
  *
  * @param boot this node's boot id
- * @param first the first epoch that this fencer has seen. If an older version requested a fencing
- *     in this epoch or before, the fencing concerns an earlier run of the node.
+ * @param first the first epoch that this fencer has seen. An older release records no boot id, so
+ *     its fencings count only if they were requested in a later epoch.
  */
 public record MissedFencing(String boot, Optional<Epoch> first) {
 
@@ -24,7 +23,7 @@ public record MissedFencing(String boot, Optional<Epoch> first) {
     return new MissedFencing(boot, Optional.empty());
   }
 
-  /** Records the fencer's epoch as {@code first}, unless that is already set. */
+  /** Sets {@code first} to the epoch in {@code state}, unless {@code first} is already set. */
   public MissedFencing in(FencingState state) {
     return first.isPresent() ? this : new MissedFencing(boot, state.surroundings().epoch());
   }

@@ -36,8 +36,8 @@ public record Offer(
   }
 
   /**
-   * Builds a device's offer for an operation. A storage switch offers {@code on} only if that is
-   * the requested action, since a reboot must not give the node its storage back.
+   * Builds the offer of {@code device} for an operation. For a reboot, a storage switch does not
+   * offer {@code on}, since a reboot must not give the node its storage back.
    *
    * @param self the peer that makes the offer
    */

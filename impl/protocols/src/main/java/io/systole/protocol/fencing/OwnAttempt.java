@@ -5,26 +5,23 @@ import io.systole.kernel.NodeName;
 import java.util.Optional;
 
 /**
- * The first device call of a round, made at once because the originator itself has the best device.
- * No message precedes the call, so a slow or stuck peer does not delay it. The peers are asked if
- * the call fails.
+ * The first device call of a fencing, made at once because the requesting fencer itself has the
+ * best device. No message precedes the call, so a slow or stuck peer cannot delay the fencing. The
+ * peers are asked for their devices only if the call fails.
  *
  * @param trouble why the call failed; empty while it runs
  */
 public record OwnAttempt(Attempt attempt, String trouble) {
 
-  /**
-   * The device with which a new round begins at once, if there is one. Spec: {@code
-   * FencingNode!OwnChoice}.
-   */
+  /** The local device to use without a query, if any. Spec: {@code FencingNode!OwnChoice}. */
   static Optional<FenceDevice> choice(FencingState state, FenceRequest request) {
     return mayBeginAlone(state, request) ? best(state, request.aim()) : Optional.empty();
   }
 
   /**
-   * Only the DC's early request for a lost node may skip the query. Any other request may come from
-   * a node that is cut off and does not know it yet, or may duplicate another node's request; the
-   * query reveals both. Levels and {@code on} may need devices of other nodes.
+   * Whether the query to the peers may be skipped, which only the DC's early request for a lost
+   * node allows. Other requests need the query to detect that this node is cut off, or that a peer
+   * has the same request. Levels and {@code on} may need the peers' devices.
    */
   private static boolean mayBeginAlone(FencingState state, FenceRequest request) {
     NodeName target = request.aim().target();
@@ -36,7 +33,10 @@ public record OwnAttempt(Attempt attempt, String trouble) {
         && state.calls().size() < FencingState.MAX_CALLS;
   }
 
-  /** The device that alone has the highest priority, if it runs here and lists the target. */
+  /**
+   * The device with the highest priority for the target. Empty if there is a tie, if the device is
+   * not started on this node, or if its agent must first be asked about the target.
+   */
   private static Optional<FenceDevice> best(FencingState state, Aim aim) {
     ImmutableList<FenceDevice> rivals =
         state.configuration().devices().values().stream()

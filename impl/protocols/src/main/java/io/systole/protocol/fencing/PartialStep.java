@@ -29,7 +29,6 @@ record PartialStep(FencingState state, ImmutableList<FencingEffect> effects) {
     return new PartialStep(change.apply(state), effects);
   }
 
-  /** Applies {@code next} for each element of {@code all}, in order. */
   <T> PartialStep thenForEach(Iterable<T> all, Each<T> next) {
     PartialStep moves = this;
     for (T one : all) {
@@ -38,7 +37,6 @@ record PartialStep(FencingState state, ImmutableList<FencingEffect> effects) {
     return moves;
   }
 
-  /** A partial step for one element of a collection. */
   @FunctionalInterface
   interface Each<T> {
     PartialStep moves(FencingState state, T one);

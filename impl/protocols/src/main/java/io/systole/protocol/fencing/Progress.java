@@ -31,7 +31,6 @@ public record Progress(
     String trouble)
     implements ProgressBuilder.With {
 
-  /** The progress at the start of the first of {@code levels}. */
   static Progress start(
       Aim aim,
       ImmutableList<FencingLevel> levels,
@@ -47,9 +46,9 @@ public record Progress(
   }
 
   /**
-   * The steps of a level. Unfencing ignores levels and uses each device that can cut the node off,
-   * since any one of them can keep the node from its data. It fails if only the target may use a
-   * device and has not replied. (Spec: {@code Fencing!Gates}.)
+   * The steps of a level. Unfencing ignores the level and turns on every device that unfences,
+   * since any one of them could still keep the node from its data. Unfencing fails if a device
+   * works only on the target, and the target has not replied. (Spec: {@code Fencing!Gates}.)
    */
   private static ImmutableList<PlanStep> steps(
       Aim aim, FencingLevel level, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
@@ -90,7 +89,7 @@ public record Progress(
     return withSteps(steps.subList(1, steps.size()));
   }
 
-  /** Records a device's success. An operation stays covered only if every success served it. */
+  /** Records a device's success, and keeps in {@code covered} only those in {@code served}. */
   Progress serving(ImmutableSortedSet<OperationId> served) {
     ImmutableSortedSet<OperationId> all =
         covered.map(c -> SortedCollections.only(c, served::contains)).orElse(served);

@@ -75,7 +75,7 @@ public record QuestionMachine(NodeName self)
     return state.members().stream().filter(node -> !node.equals(self)).findFirst();
   }
 
-  /** Spec: {@code RequestsNode!Asked}. */
+  /** Answers here, or sends the question to {@code node}. Spec: {@code RequestsNode!Asked}. */
   private Step<State, Effect> asked(State state, String number, NodeName node) {
     if (node.equals(self)) {
       return Step.to(state, new AnswerHere(number));
@@ -91,7 +91,7 @@ public record QuestionMachine(NodeName self)
         new Send(number, node));
   }
 
-  /** Spec: {@code RequestsNode!MembersChanged}. */
+  /** Fails the questions to nodes that have left. Spec: {@code RequestsNode!MembersChanged}. */
   private static Step<State, Effect> membersChanged(
       State state, ImmutableSortedSet<NodeName> members) {
     return Step.to(
@@ -104,7 +104,7 @@ public record QuestionMachine(NodeName self)
             .toList());
   }
 
-  /** Spec: {@code RequestsNode!AnswerDelivered}. */
+  /** Passes on the answer of the asked node. Spec: {@code RequestsNode!AnswerDelivered}. */
   private static Step<State, Effect> answered(State state, String number, NodeName sender) {
     if (!state.waiting().containsKey(number)) {
       return Step.refuse(state, RequestRefusal.NOT_WAITING);

@@ -21,7 +21,7 @@ public sealed interface RequestEffect {
   /** Give the request to {@link FencingMachine}, which answers the client. */
   record OpenRound(FenceRequest request) implements RequestEffect {}
 
-  /** Carry out {@link SelfFencing#plan}. */
+  /** Fence this node, which is alone, with the devices from {@link SelfFencing#plan}. */
   record FenceSelf(FenceRequest request) implements RequestEffect {}
 
   /** Send the peer's answer to the client. */

@@ -13,17 +13,19 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * Decides when and where a request for fencing gets its round. A request passes these stages:
+ * Decides when a requested fencing begins, and which fencer runs it. The stages of a request are:
  *
  * <ol>
- *   <li>It is held until the controller has sent the levels. Without them the fencer would take any
- *       one device for enough, also one of two power supplies. A confirmation needs no device.
- *   <li>An early request is refused if another fencing explains the loss of its target.
- *   <li>It waits for its delay.
- *   <li>A request to fence this node goes to a peer. This node would lose its power in the middle
- *       of its own round. Nobody would then conclude the round or turn a second supply on again,
- *       and the cluster would fence the node once more. If the peer fails, the round is opened
- *       here.
+ *   <li>The request is held until the controller has sent the fencing levels. Without the levels,
+ *       any single device would seem sufficient, even one that cuts only one of two power supplies.
+ *       An administrator's confirmation that the target is off needs no device, and is not held.
+ *   <li>The DC's early request for a lost node ({@code FenceRequest.isEarly}) is refused if another
+ *       fencing explains why the node is missing.
+ *   <li>The request waits for the delay that its client has asked for.
+ *   <li>A request to fence this node itself is relayed to a peer. Otherwise this node would lose
+ *       power in the middle of the fencing. No fencer would then report the result or turn a second
+ *       power supply on again, and the cluster would fence the node once more. If the peer refuses
+ *       the request or is lost, this node runs the fencing after all.
  * </ol>
  *
  * <p>Specified in {@code spec/requests}.
@@ -57,7 +59,7 @@ public final class RequestMachine implements Machine<RequestState, RequestEvent,
     };
   }
 
-  /** Spec: {@code RequestsNode!Requested}. */
+  /** Holds a new request until the levels are known. Spec: {@code RequestsNode!Requested}. */
   private static Step<RequestState, RequestEffect> requested(
       RequestState state, RequestEvent.Requested event) {
     FenceRequest request = event.request();
@@ -65,13 +67,13 @@ public final class RequestMachine implements Machine<RequestState, RequestEvent,
     if (state.configured() || request.isConfirmed()) {
       return admit(state, held, event.situation());
     }
-    // Hold no more requests than the fencer could open rounds for.
+    // Limit the held requests to the number of fencings that can run at once.
     return state.held().size() >= FencingState.MAX_ROUNDS
         ? Step.to(state, new RequestEffect.RefuseUnconfigured(request.handle()))
         : Step.to(state.with(held), new RequestEffect.StartTimer(request.handle(), PATIENCE));
   }
 
-  /** Spec: {@code RequestsNode!WaitEnded}. */
+  /** Moves a request on when its timer fires. Spec: {@code RequestsNode!WaitEnded}. */
   private static Step<RequestState, RequestEffect> waitEnded(
       RequestState state, Waiting waiting, Situation situation) {
     FenceRequest request = waiting.request();
@@ -81,8 +83,8 @@ public final class RequestMachine implements Machine<RequestState, RequestEvent,
               ? admit(state, waiting, situation)
               : end(state, request, new RequestEffect.RefuseUnconfigured(request.handle()));
       case DELAYED -> route(state, waiting, situation);
-      // A view change can lose the relayed request or its answer. Keep waiting only if the peer's
-      // operation is pending, which has its own timeout.
+      // A view change can lose the relayed request or its answer. So keep waiting only if the
+      // history shows the fencing as pending; the peer's timeout will then end it.
       case RELAYED ->
           situation.fencer().history().pending(one -> one.aim().equals(request.aim())).isEmpty()
               ? takeBack(state, request, "the peer has not answered")
@@ -90,7 +92,7 @@ public final class RequestMachine implements Machine<RequestState, RequestEvent,
     };
   }
 
-  /** Spec: {@code RequestsNode!Admit}. */
+  /** Refuses a redundant request, or begins its delay. Spec: {@code RequestsNode!Admit}. */
   private static Step<RequestState, RequestEffect> admit(
       RequestState state, Waiting waiting, Situation situation) {
     FenceRequest request = waiting.request();
@@ -113,7 +115,7 @@ public final class RequestMachine implements Machine<RequestState, RequestEvent,
         .isPresent();
   }
 
-  /** Spec: {@code RequestsNode!Route}. */
+  /** Decides whether this node or a peer runs the fencing. Spec: {@code RequestsNode!Route}. */
   private static Step<RequestState, RequestEffect> route(
       RequestState state, Waiting waiting, Situation situation) {
     FenceRequest request = waiting.request();
@@ -132,7 +134,7 @@ public final class RequestMachine implements Machine<RequestState, RequestEvent,
         new RequestEffect.Relay(request, peer));
   }
 
-  /** Spec: {@code RequestsNode!RelayedOutcome}. */
+  /** Applies {@code step} to a relayed request. Spec: {@code RequestsNode!RelayedOutcome}. */
   private static Step<RequestState, RequestEffect> ifRelayed(
       RequestState state,
       long handle,

@@ -28,7 +28,6 @@ public record RequestState(boolean configured, ImmutableSortedMap<Long, Waiting>
     RELAYED
   }
 
-  /** A request with the delay that its client has asked for. */
   public record Waiting(FenceRequest request, Duration delay, Stage stage) {}
 
   Optional<Waiting> request(long handle) {

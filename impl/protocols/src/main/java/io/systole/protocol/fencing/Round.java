@@ -20,11 +20,11 @@ public record Round(
   }
 
   /**
-   * Whether the client receives the decision before the peers do. Messages wait until the engine
-   * has a view without the target, which takes seconds. A success is valid even if the peers do not
-   * know it yet, so an administrator does not wait. A DC waits, because it acts only on results
-   * that all nodes know. A confirmation also waits, because it has no effect until all nodes know
-   * it. Spec: {@code FencingNode!IsToldAtOnce}.
+   * Whether the client is answered before the result has reached the peers. Delivery can take
+   * seconds, because messages wait until the engine has a view without the target. An administrator
+   * learns of a success at once, since the target is off either way. A DC waits, because it acts
+   * only on results that all nodes know. So does a manual confirmation, which has no effect until
+   * all nodes know it. Spec: {@code FencingNode!IsToldAtOnce}.
    */
   boolean isToldAtOnce() {
     return phase instanceof RoundPhase.Concluding concluding
@@ -33,7 +33,7 @@ public record Round(
         && !request.isConfirmed();
   }
 
-  /** Spec: {@code FencingNode!IsInOwnAttempt}. */
+  /** Whether the {@code OwnAttempt} is running. Spec: {@code FencingNode!IsInOwnAttempt}. */
   boolean isInOwnAttempt() {
     return own.isPresent()
         && phase instanceof RoundPhase.Executing executing

@@ -6,24 +6,27 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 
 /**
- * Where the originator is in a round.
+ * The phase of a fencing round, as the originator sees it. The originator is the fencer whose
+ * client has requested the fencing. The <i>leader</i> is an older pending operation with the same
+ * target and action.
  *
  * <pre>
- * from        event                                            to
- * (none)      FenceRequested                                   Announced
- * (none)      the same, and this node has the best device      Executing its own attempt
- * Announced   own Query, no older round leads its aim          Querying
- * Announced   own Query, an older round leads its aim          Following
- * Following   the leader's success covers it, or it failed     Concluding
- * Following   the leader's success does not cover it           Announced
- * Querying    all replies, or the query's time is over         Executing, or Concluding without any
- *                                                              device
- * Executing   Executed: success of the last step               Concluding
- * Executing   Executed: failure; executor lost; time is over   Executing the next, or Concluding
- * Executing   its own attempt has failed                       Announced
- * any         ViewChanged, unless Executing or Concluding      Announced
- * any         the round's time is over                         Concluding
- * Concluding  own Result                                       (none)
+ * from        event                                                       to
+ * (none)      a client requests a fencing                                 Announced
+ * (none)      a client requests a fencing that allows an OwnAttempt       Executing
+ * Announced   this node's Query is delivered, and there is no leader      Querying
+ * Announced   this node's Query is delivered, and there is a leader       Following
+ * Following   the leader fails, or its success counts for this request    Concluding
+ * Following   the leader succeeds, but too early for this request         Announced
+ * Querying    the query has ended, and a device was offered               Executing
+ * Querying    the query has ended, and no device was offered              Concluding
+ * Executing   the last device of a level succeeds                         Concluding
+ * Executing   a device fails or times out, or its peer is lost            Executing (next device)
+ * Executing   as in the row above, but no device is left                  Concluding
+ * Executing   the OwnAttempt fails                                        Announced
+ * any         the view changes, except in Executing and Concluding        Announced
+ * any         the timeout of the whole fencing expires                    Concluding
+ * Concluding  this node's Result is delivered                             (none)
  * </pre>
  */
 public sealed interface RoundPhase {
@@ -31,7 +34,7 @@ public sealed interface RoundPhase {
   /** The query is sent, but has not been delivered to this node yet. */
   record Announced() implements RoundPhase {}
 
-  /** The round waits for an older round with the same aim, whose success may serve both. */
+  /** Waiting for {@code leader}, an older operation with the same target and action. */
   record Following(OperationId leader) implements RoundPhase {}
 
   /** The originator waits for replies from the peers in {@code awaited}. */

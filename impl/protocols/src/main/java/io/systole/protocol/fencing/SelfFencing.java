@@ -42,7 +42,7 @@ public final class SelfFencing {
 
   /**
    * The device actions that may turn this node off, in the order in which they are tried. In a
-   * level with several devices, a reboot becomes off, since no node is left to turn this one on.
+   * level with several devices, {@code off} replaces a reboot: no other node could send {@code on}.
    */
   public static ImmutableList<Use> plan(FencingState state, FenceRequest request) {
     FencingConfiguration configuration = state.configuration();

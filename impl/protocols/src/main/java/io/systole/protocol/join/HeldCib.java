@@ -6,8 +6,7 @@ import io.systole.protocol.cib.CibSummary;
 /**
  * A node's report about the CIB that it holds.
  *
- * @param replicas the view of the CIB managers at the time of the report. After a view change a CIB
- *     manager accepts no change until the next synchronisation, so the report stays true within
- *     this view.
+ * @param replicas the view of the CIB managers at the time of the report. In a new view they accept
+ *     no change until they are synchronised, so the summary stays current until then.
  */
 public record HeldCib(CibSummary summary, ViewId replicas) {}

@@ -8,26 +8,29 @@ import io.systole.kernel.View;
 import java.util.Optional;
 
 /**
- * The join sequence: before the DC decides anything, all members have one CIB and have reported
- * their resources.
+ * The join sequence. It ensures that all members have the same CIB and have reported the state of
+ * their resources before the DC decides anything. One run of the sequence is a <i>round</i>:
  *
- * <pre>
- * DC                              member
- * offer ------------------------> (or the member announces itself first)
- *       <------------------------ request, with what its CIB is like
- * all requests in: the best CIB is made everybody's
- * ack   ------------------------>
- *                                 puts its history of operations into the CIB
- *       <------------------------ confirm
- * all confirmed: complete
- * </pre>
+ * <ol>
+ *   <li>The DC chooses a new epoch, and invites all members with a {@code JoinOffer}.
+ *   <li>Each member replies with a {@code JoinRequest}, which has a summary of the member's CIB.
+ *   <li>When all requests have arrived, the DC has all nodes adopt the best CIB, and then sends
+ *       {@code JoinAck}.
+ *   <li>Each member writes its history of operations into the CIB, and sends {@code JoinConfirm}.
+ *   <li>When all members have confirmed, the round is complete.
+ * </ol>
  *
- * <p>An offer comes about in four ways: the DC was elected, which every change of the view leads
- * to; a member left the round, since the replicas' view changed under it; a node announced itself;
- * or the DC came to act for the whole cluster when it has held a round for a part of it. A round
- * that is opened again has a greater epoch, and answers to the older one are refused. An epoch that
- * its DC has lost in a crash, but a replica remembers, leads to another offer, too. The DC is a
- * member like any other and joins by its own messages.
+ * <p>The DC is a member too, and joins by the same messages. It opens a round:
+ *
+ * <ul>
+ *   <li>after its election, which follows every change of the view;
+ *   <li>when a member asks for a round with {@code JoinAnnounce}, for example because the view of
+ *       the CIB managers has changed, or because the DC has reused an epoch after a crash;
+ *   <li>when it has completed a round for a part of the cluster, and now acts for all of it;
+ *   <li>when the previous round has failed.
+ * </ul>
+ *
+ * <p>Each round has a greater epoch than the one before. Replies to an older round are refused.
  */
 public final class Join implements Machine<JoinState, JoinEvent, JoinEffect> {
 
@@ -77,7 +80,7 @@ public final class Join implements Machine<JoinState, JoinEvent, JoinEffect> {
     return coordinator.leads(under) ? coordinator.open(under) : member.awaitOffer(under);
   }
 
-  /** Spec: Join!EpochSeen. */
+  /** Records a greater epoch, which supersedes this node if it is the DC. Spec: Join!EpochSeen. */
   private Step<JoinState, JoinEffect> epochSeen(JoinState state, Epoch epoch) {
     if (epoch.compareTo(state.seen()) <= 0) {
       return Step.refuse(state, JoinRefusal.NOTHING_NEW);

@@ -23,12 +23,11 @@ final class JoinCoordinator {
     this.constants = constants;
   }
 
-  /** Whether this node was elected DC. */
   boolean leads(JoinState state) {
     return state.dc().filter(constants.self()::equals).isPresent() && state.view().isPresent();
   }
 
-  /** Spec: Join!OfferAll. A new round, with an epoch greater than any that is known here. */
+  /** Opens a round with a new greatest epoch, and invites all members. Spec: Join!OfferAll. */
   Step<JoinState, JoinEffect> open(JoinState state) {
     View view = state.view().orElseThrow();
     Epoch epoch = new Epoch(state.seen().number() + 1, constants.self());
@@ -42,7 +41,7 @@ final class JoinCoordinator {
         new JoinEffect.StartTimer(JoinTimer.INTEGRATION));
   }
 
-  /** Spec: Join!Superseded. */
+  /** Gives up the round, and calls a new election. Spec: Join!Superseded. */
   Step<JoinState, JoinEffect> superseded(JoinState state) {
     return Step.to(
         state.notLeading(),
@@ -52,7 +51,7 @@ final class JoinCoordinator {
         new JoinEffect.CallElection());
   }
 
-  /** Spec: Join!ReceiveAnnounce. */
+  /** Repeats the offer for the sender, or opens a new round. Spec: Join!ReceiveAnnounce. */
   Step<JoinState, JoinEffect> announced(
       JoinState state, NodeName sender, JoinMessage.JoinAnnounce announce) {
     if (state.round().isEmpty()) {
@@ -69,12 +68,12 @@ final class JoinCoordinator {
           new JoinEffect.Say(
               new JoinMessage.JoinOffer(round.epoch(), ImmutableSortedSet.of(sender))));
     }
-    // Open a new round: the sender has left this one, or knows a greater epoch. This node may have
-    // opened that epoch itself and forgotten it in a crash.
+    // Open a new round: the sender has left the current one, or knows a greater epoch. The greater
+    // epoch may even be this node's own, which it forgot in a crash.
     return open(state.seeing(announce.seen()));
   }
 
-  /** Spec: Join!ReceiveRequest. */
+  /** Accepts a join request if the protocol versions match. Spec: Join!ReceiveRequest. */
   Step<JoinState, JoinEffect> requested(
       JoinState state, NodeName sender, JoinMessage.JoinRequest request) {
     Optional<String> objection =
@@ -89,8 +88,8 @@ final class JoinCoordinator {
   }
 
   /**
-   * Handles a join request. If there is an objection, the sender is refused, which is {@code
-   * RequestDeclined} in the specification.
+   * Accepts a join request, or refuses it with {@code objection} as the reason. The refusal is
+   * {@code RequestDeclined} in the specification.
    */
   Step<JoinState, JoinEffect> requested(
       JoinState state,
@@ -174,7 +173,7 @@ final class JoinCoordinator {
     return integrate(state.leading(left));
   }
 
-  /** Spec: Join!Synchronised. */
+  /** Sends {@code JoinAck} once all replicas have the same CIB. Spec: Join!Synchronised. */
   Step<JoinState, JoinEffect> synchronised(JoinState state, Epoch epoch) {
     Optional<JoinRound> round = at(state, JoinStage.SYNCHRONISING, epoch);
     if (round.isEmpty()) {
@@ -187,7 +186,7 @@ final class JoinCoordinator {
         new JoinEffect.StartTimer(JoinTimer.FINALIZATION));
   }
 
-  /** Spec: Join!SynchroniseFailed. */
+  /** Marks the round as failed, and starts the retry timer. Spec: Join!SynchroniseFailed. */
   Step<JoinState, JoinEffect> synchroniseFailed(JoinState state, Epoch epoch) {
     Optional<JoinRound> round = at(state, JoinStage.SYNCHRONISING, epoch);
     return round.isEmpty()
@@ -197,21 +196,21 @@ final class JoinCoordinator {
             new JoinEffect.StartTimer(JoinTimer.RETRY));
   }
 
-  /** Spec: Join!RetryDue. */
+  /** Opens a new round after a failed one. Spec: Join!RetryDue. */
   Step<JoinState, JoinEffect> retryDue(JoinState state) {
     return state.round().filter(r -> r.stage() == JoinStage.FAILED).isPresent()
         ? open(state)
         : Step.refuse(state, JoinRefusal.OTHER_STAGE);
   }
 
-  /** Spec: Join!RoundWanted. */
+  /** Opens a new round after the completed round {@code epoch}. Spec: Join!RoundWanted. */
   Step<JoinState, JoinEffect> roundWanted(JoinState state, Epoch epoch) {
     return at(state, JoinStage.COMPLETE, epoch).isPresent()
         ? open(state)
         : Step.refuse(state, JoinRefusal.OTHER_STAGE);
   }
 
-  /** Spec: Join!ReceiveConfirm. */
+  /** Records a confirmation; the last one completes the round. Spec: Join!ReceiveConfirm. */
   Step<JoinState, JoinEffect> confirmed(
       JoinState state, NodeName sender, JoinMessage.JoinConfirm confirm) {
     if (state.round().isEmpty()) {

@@ -12,7 +12,6 @@ public final class JoinInvariants {
 
   private JoinInvariants() {}
 
-  /** The invariants for the node {@code self}. */
   public static Invariants<JoinState> of(NodeName self) {
     return Invariants.of(
         invariant(

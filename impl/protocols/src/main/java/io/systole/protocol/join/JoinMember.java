@@ -19,7 +19,7 @@ final class JoinMember {
     return Step.to(state, new JoinEffect.StartTimer(JoinTimer.OFFER));
   }
 
-  /** Spec: Join!OfferOverdue. */
+  /** Asks the DC for an offer, since none has come in time. Spec: Join!OfferOverdue. */
   Step<JoinState, JoinEffect> offerOverdue(JoinState state) {
     if (state.dc().isEmpty() || state.phase() != MemberPhase.IDLE) {
       return Step.refuse(state, JoinRefusal.NOTHING_NEW);
@@ -30,7 +30,7 @@ final class JoinMember {
         new JoinEffect.StartTimer(JoinTimer.OFFER));
   }
 
-  /** Spec: Join!ReceiveOffer. */
+  /** Answers the DC's offer with a join request. Spec: Join!ReceiveOffer. */
   Step<JoinState, JoinEffect> offered(
       JoinState state, NodeName sender, JoinMessage.JoinOffer offer) {
     Epoch epoch = offer.epoch();
@@ -38,8 +38,8 @@ final class JoinMember {
       return Step.refuse(state, JoinRefusal.NOT_FROM_DC);
     }
     if (epoch.compareTo(state.seen()) < 0) {
-      // This node has seen a greater epoch, and would refuse the DC's orders. Either a newer offer
-      // is on its way, or the DC forgot that epoch in a crash.
+      // This node has seen a greater epoch, and would refuse the DC's orders. Send the greater
+      // epoch to the DC, which may have forgotten it in a crash.
       return Step.to(state, new JoinEffect.Say(new JoinMessage.JoinAnnounce(state.seen())));
     }
     if (!offer.to().contains(constants.self())) {
@@ -58,7 +58,7 @@ final class JoinMember {
         : Step.to(taken, effects.build());
   }
 
-  /** Spec: Join!CibTold. */
+  /** Records the summary of this node's CIB, which a join request needs. Spec: Join!CibTold. */
   Step<JoinState, JoinEffect> cibTold(JoinState state, HeldCib held) {
     JoinState knowing = state.withHeld(Optional.of(held));
     boolean otherReplicas =
@@ -74,8 +74,9 @@ final class JoinMember {
   }
 
   /**
-   * Spec: Join!CibLost. A node that has sent its join request keeps the summary of its CIB. The CIB
-   * manager returns in another view, and that difference makes this node leave the round.
+   * Forgets the summary of this node's CIB, unless the join request was already sent. The kept
+   * summary lets {@code cibTold} notice the CIB manager's new view, and ask for a new round. Spec:
+   * Join!CibLost.
    */
   Step<JoinState, JoinEffect> cibLost(JoinState state) {
     return switch (state.phase()) {
@@ -90,7 +91,7 @@ final class JoinMember {
     return Step.to(state.withPhase(MemberPhase.REQUESTED), effects.build());
   }
 
-  /** Spec: Join!ReceiveAck. */
+  /** Has this node's history written into the CIB. Spec: Join!ReceiveAck. */
   Step<JoinState, JoinEffect> acknowledged(
       JoinState state, NodeName sender, JoinMessage.JoinAck ack) {
     if (!isDc(state, sender, ack.epoch())) {
@@ -109,7 +110,7 @@ final class JoinMember {
         state.withPhase(MemberPhase.ACKNOWLEDGED), new JoinEffect.WriteHistory(ack.epoch()));
   }
 
-  /** Spec: Join!ReceiveNack. */
+  /** Records that the DC has refused this node's join request. Spec: Join!ReceiveNack. */
   Step<JoinState, JoinEffect> refused(JoinState state, NodeName sender, JoinMessage.JoinNack nack) {
     if (!isDc(state, sender, nack.epoch())) {
       return Step.refuse(state, JoinRefusal.NOT_FROM_DC);
@@ -124,8 +125,8 @@ final class JoinMember {
   }
 
   /**
-   * Spec: Join!RoundRefused. The DC has reused an epoch that it forgot in a crash. The round waits
-   * for this node, so this node announces itself, which makes the DC open a new round.
+   * Asks the DC for a new round, because this node's replica has refused the round's epoch. This
+   * happens if the DC reuses an epoch that it forgot in a crash. Spec: Join!RoundRefused.
    */
   Step<JoinState, JoinEffect> roundRefused(JoinState state, Epoch epoch) {
     if (!state.offer().equals(Optional.of(epoch))) {
@@ -134,7 +135,7 @@ final class JoinMember {
     return Step.to(state, new JoinEffect.Say(new JoinMessage.JoinAnnounce(state.seen())));
   }
 
-  /** Spec: Join!SendConfirm. */
+  /** Confirms the join once this node's history is in the CIB. Spec: Join!SendConfirm. */
   Step<JoinState, JoinEffect> historyWritten(JoinState state, Epoch epoch) {
     if (!state.offer().equals(Optional.of(epoch))) {
       return Step.refuse(state, JoinRefusal.OTHER_ROUND);

@@ -50,14 +50,14 @@ public record JoinState(
     return offer.filter(_ -> phase == MemberPhase.CONFIRMED);
   }
 
-  /** Whether this node has the DC's {@code JoinAck} for this round, and the view has quorum. */
+  /** Whether the view has quorum, and this node is writing its history for round {@code epoch}. */
   public boolean isAcknowledgedWithQuorum(Epoch epoch) {
     return phase == MemberPhase.ACKNOWLEDGED
         && offer.equals(Optional.of(epoch))
         && view.filter(View::quorate).isPresent();
   }
 
-  /** The round that the sender missed, if its answer arrives after the round was completed. */
+  /** The completed round's epoch, if {@code message} is a late reply from a left-out node. */
   public Optional<Epoch> missedBy(NodeName sender, JoinMessage message) {
     return completed()
         .filter(complete -> complete.phase(sender) == JoinPhase.NONE)

@@ -8,10 +8,10 @@ public enum MemberPhase {
   OFFERED,
   /** This node has sent its join request to the DC. */
   REQUESTED,
-  /** The DC has acknowledged the request; this node is writing its history into the CIB. */
+  /** The DC has sent {@code JoinAck}, and this node is writing its history into the CIB. */
   ACKNOWLEDGED,
   /** The confirmation has been sent: this node takes the DC's orders. */
   CONFIRMED,
-  /** The DC refused this node; only another view can change that. */
+  /** The DC has refused this node's join request. The node waits for a new offer. */
   REFUSED
 }

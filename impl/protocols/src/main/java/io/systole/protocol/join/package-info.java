@@ -1,4 +1,4 @@
-/** The join sequence: how the DC makes sure of its members and of one CIB before it decides. */
+/** The join sequence, in which a new DC collects the members, their histories and one CIB. */
 @NullMarked
 package io.systole.protocol.join;
 

@@ -49,11 +49,7 @@ public record QuorumConfiguration(
     return options.contains(Option.TWO_NODE) && nodeVotes.size() <= 2 ? 1 : expected() / 2 + 1;
   }
 
-  /**
-   * Why watchdogs may not fence under this configuration.
-   *
-   * @param timeout the timeout of this node's watchdog
-   */
+  /** Why watchdog fencing is refused, if so; {@code timeout} is that of this node's watchdog. */
   public Optional<WatchdogRefusal> refusal(Duration timeout) {
     if (options.contains(Option.TWO_NODE)) {
       return Optional.of(WatchdogRefusal.TWO_NODE);
@@ -77,9 +73,10 @@ public record QuorumConfiguration(
   }
 
   /**
-   * Why watchdogs may not fence in this view. The running engine can count differently from its
-   * file: before a reload, or after {@code corosync-quorumtool -e}. A view states its quorum in
-   * nodes, so the check applies only if each node has one vote and there is no tie-breaker.
+   * Why watchdog fencing is refused in this view, if so. The running engine can count votes
+   * differently from its configuration file: before a reload, or after {@code corosync-quorumtool
+   * -e}. The view's quorum is a number of nodes, so it is checked only if each node has one vote
+   * and there is no tie-breaker.
    */
   public Optional<WatchdogRefusal> refusal(View view) {
     boolean plain =

@@ -22,13 +22,14 @@ import java.util.function.BiFunction;
 /**
  * A fencer's part in watchdog fencing. Spec: {@code WatchdogNode}.
  *
- * <p>As a target, the fencer grants its supervisor a lease for each of its own messages that
- * returns in a view with quorum. So every lease is visible to the peers, and a hanging engine or
- * fencer grants none. After a {@link Reset} the fencer grants no more leases.
+ * <p>The supervisor feeds the watchdog only while it has a <i>lease</i> from the fencer. For each
+ * lease, the fencer sends {@code Alive} to all, and waits until the message returns in a view with
+ * quorum. So the peers see every lease, and a hanging engine or fencer grants none. After a {@link
+ * Reset} the fencer grants no more leases.
  *
- * <p>To fence another node, the fencer sends the reset and waits. The wait restarts at each sign of
- * life from the target, and when the target is lost before it has acknowledged the reset. The
- * fencing succeeds when the wait has passed with quorum and the target is not a member, or when the
+ * <p>To fence another node, the fencer sends {@code Reset} and waits. The wait restarts with each
+ * {@code Alive} from the target, and if the target is lost before it has acknowledged the reset.
+ * The fencing succeeds if the wait ends with quorum and the target is not a member, or if the
  * target returns with another boot id.
  */
 public final class WatchdogMachine
@@ -58,8 +59,8 @@ public final class WatchdogMachine
 
   private static Step<WatchdogState, WatchdogEffect> viewChanged(WatchdogState before, View view) {
     if (!view.quorate()) {
-      // Forget the peers' boot ids: in the other partition, a node can boot and start resources
-      // without this node seeing it.
+      // Forget the peers' boot ids. While this node is cut off, a peer can reboot and start
+      // resources unseen, so a changed id would no longer prove that the peer is safe.
       return each(
           before.in(view).withBoots(ImmutableSortedMap.of()), WatchdogMachine::withoutQuorum);
     }
@@ -67,8 +68,8 @@ public final class WatchdogMachine
         before.in(view),
         (state, wait) -> {
           boolean member = state.isMember(wait.target());
-          // Restart the wait if the target joins, or if it leaves without having acknowledged the
-          // reset: it may get one more lease, which this node does not see.
+          // Restart the wait if the target joins, or leaves before it has acknowledged the reset.
+          // The target may then get one more lease that this node does not see.
           boolean anew =
               member != before.isMember(wait.target()) && (member || !wait.acknowledged());
           return anew ? begin(state, wait) : repeat(state, wait);
@@ -100,9 +101,9 @@ public final class WatchdogMachine
   }
 
   /**
-   * Revokes the lease if the peer that fences this node is not in the group {@code watchdog}, and
-   * so sends no {@code Reset}. The fencing request arrives in another group. So this is checked
-   * only when an own message has returned, which proves that the view is current.
+   * Revokes the lease if this node is being fenced by an older peer, which is not in the group
+   * {@code watchdog} and sends no {@code Reset}. Call it only when this node's {@code Alive} has
+   * returned: the fencing order came in another group, so until then the view may be outdated.
    */
   private static WatchdogState obeyOldPeer(WatchdogState state) {
     boolean old = state.orderedBy().filter(peer -> !state.isMember(peer)).isPresent();
@@ -130,7 +131,7 @@ public final class WatchdogMachine
     return !boot.isEmpty() && !other.isEmpty() && !boot.equals(other);
   }
 
-  /** Spec: {@code WatchdogNode!Begin}. */
+  /** Starts or restarts the wait for a target's reset. Spec: {@code WatchdogNode!Begin}. */
   private static Step<WatchdogState, WatchdogEffect> begin(WatchdogState state, Wait before) {
     Wait wait = before.anew();
     return Step.to(
@@ -141,7 +142,10 @@ public final class WatchdogMachine
             .build());
   }
 
-  /** Sends {@code Reset}, or {@code Waited} after the wait. A view change can lose either. */
+  /**
+   * Sends {@code Reset}, or {@code Waited} if the timer has fired. Called again in each new view,
+   * since a view change can lose messages.
+   */
   private static Step<WatchdogState, WatchdogEffect> repeat(WatchdogState state, Wait wait) {
     if (wait.passed()) {
       return Step.to(state, new Multicast(new Waited(wait.number(), wait.round())));

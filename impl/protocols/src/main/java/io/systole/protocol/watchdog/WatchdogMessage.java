@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public sealed interface WatchdogMessage {
 
-  /** The sender feeds its watchdog if this message returns to it in a view with quorum. */
+  /** A sign of life. When it returns to the sender in a view with quorum, a lease is granted. */
   record Alive(long number, String boot) implements WatchdogMessage {}
 
   /** The target must not feed its watchdog again during this boot. */
@@ -20,7 +20,7 @@ public sealed interface WatchdogMessage {
   /** The sender has stored a {@code Reset}, and feeds its watchdog no more in this boot. */
   record Acknowledged() implements WatchdogMessage {}
 
-  /** The sender has waited for the target's reset. Void if the target shows life before it. */
+  /** The sender's wait for a reset is over, unless the target's {@code Alive} arrives first. */
   record Waited(long number, long round) implements WatchdogMessage {}
 
   default Element encode() {

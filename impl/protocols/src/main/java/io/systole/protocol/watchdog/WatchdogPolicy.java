@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The cluster options that decide which watchdogs count as fencing.
+ * The cluster options that decide which nodes may be fenced by their watchdogs.
  *
  * <p>Source: <i>Pacemaker Explained</i>, cluster options, {@code fencing-watchdog-timeout}. Spec:
  * {@code WatchdogPolicy}.
@@ -26,8 +26,8 @@ public record WatchdogPolicy(WatchdogWait option, boolean ignoresQuorum) {
   }
 
   /**
-   * For each node with a watchdog, how long to wait for its reset, or why it cannot be fenced so.
-   * Without quorum the result is empty, because this node may be the one that is to be fenced.
+   * For each node with a watchdog, how long to wait for its reset, or why its watchdog may not be
+   * used. Without quorum the result is empty, because this node may itself be the one to fence.
    *
    * @param resetTimes the longest time until each node's reset; older releases do not report it
    */

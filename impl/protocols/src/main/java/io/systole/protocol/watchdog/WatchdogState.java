@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param boot this node's boot id; see {@link WatchdogMessage}
  * @param revoked whether this node is being fenced
- * @param orderedBy a peer that fences this node, and may be too old to send a reset
+ * @param orderedBy a peer that fences this node; with an older release it sends no {@code Reset}
  * @param boots the boot ids of the other nodes, as seen since this node gained quorum
  */
 @RecordBuilder
@@ -31,8 +31,8 @@ public record WatchdogState(
    * The wait for a target's watchdog to reset the target.
    *
    * @param round how often the wait has been started
-   * @param passed whether the timer of this round has fired
-   * @param acknowledged whether the target has stored the reset
+   * @param passed whether the timer has fired since the last start
+   * @param acknowledged whether the target has confirmed that it has stored the {@code Reset}
    */
   public record Wait(
       long number,
@@ -55,7 +55,7 @@ public record WatchdogState(
     }
   }
 
-  /** A fencer that has just started; {@code revoked} is true if it found a stored reset. */
+  /** The initial state; {@code revoked} is true if a {@code Reset} is stored for this boot. */
   public static WatchdogState initial(NodeName self, String boot, boolean revoked) {
     return new WatchdogState(
         self,

@@ -16,9 +16,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The nodes that have a watchdog. The controller passes them to the fencer in the device {@code
- * watchdog}. A node whose watchdog may not be used is listed too, so that its fencing fails with
- * the reason.
+ * The nodes that have a watchdog. The controller sends them to the fencer as parameters of a fence
+ * device named {@code watchdog}. Nodes whose watchdog may not be used are included, so that their
+ * fencing fails with an explanation.
  *
  * @param waits the time to wait for each node that can be fenced by its watchdog
  */
@@ -38,7 +38,10 @@ public record WatchdogTargets(
   /** The watchdog device's priority. It is low: a real fence device is faster and surer. */
   private static final int LAST_RESORT = OLD_PRIORITY + 1;
 
-  /** The device's timeout is this plus two waits, as a rejoining target restarts the wait. */
+  /**
+   * The margin in the device's timeout. The timeout covers two waits for a reset, since a target
+   * that rejoins restarts the wait.
+   */
   private static final Duration MARGIN = Duration.ofSeconds(10);
 
   private static final String WAIT = "wait-";
