@@ -45,7 +45,7 @@ public record AtomicCommit(
    * @throws OtherCommitException if the votes in the store name other participants
    */
   public boolean run(List<BooleanSupplier> votes) throws IpcException {
-    // A vote counts only for participants that expect the same participants and phases.
+    // A vote names the number of phases and the participants. Only equal votes agree.
     String yes = votes.size() + " " + participants;
     boolean agreed = true;
     for (int phase = 0; agreed && phase < votes.size(); phase++) {

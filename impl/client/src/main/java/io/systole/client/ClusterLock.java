@@ -50,7 +50,7 @@ public final class ClusterLock implements AutoCloseable {
       store.delete(key);
       throw e;
     } catch (IpcException e) {
-      // The key may have been written. If it stayed, it would take the lock for nobody.
+      // Our key may be in the lock's queue. If it stayed, it would block the other waiters.
       try {
         store.delete(key);
       } catch (IpcException undeleted) {

@@ -47,7 +47,7 @@ public final class Coordinator implements AutoCloseable {
    */
   public record Entry(String key, String value, long created, long changed) {}
 
-  /** Keys or changes up to a revision. */
+  /** A list of keys, or of changes to keys, as of the store's revision {@code revision}. */
   public record Entries(long revision, ImmutableList<Entry> all) {}
 
   /** A call to the store that may be repeated without harm. */
@@ -157,8 +157,8 @@ public final class Coordinator implements AutoCloseable {
   }
 
   /**
-   * Repeats an attempt while the store is not available, at most for {@code timeout}. An interrupt
-   * of the thread ends it with the last failure.
+   * Repeats an attempt while the store is not available, at most for {@code timeout}. If the thread
+   * is interrupted, this method throws the last attempt's exception.
    */
   public <T> T retrying(Duration timeout, Attempt<T> attempt) throws IpcException {
     Stopwatch watch = Stopwatch.createStarted();
@@ -167,7 +167,7 @@ public final class Coordinator implements AutoCloseable {
         return attempt.run();
       } catch (IpcException e) {
 
-        // Nothing announces that the daemon or its quorum is back.
+        // Poll, because no event reports that the daemon or its quorum is back.
         if (!mayPass(e)
             || Thread.currentThread().isInterrupted()
             || watch.elapsed().compareTo(timeout) >= 0
@@ -209,7 +209,10 @@ public final class Coordinator implements AutoCloseable {
     }
   }
 
-  /** Lists the written and deleted keys. Checks all keys, as a restore can bring old values. */
+  /**
+   * Lists the keys that were written or deleted since {@code known} was read. It compares all keys,
+   * because a restore of the store can bring back values with old revisions.
+   */
   private static Entries differences(Map<String, Entry> known, Entries now) {
     Set<String> present = now.all().stream().map(Entry::key).collect(Collectors.toSet());
     Stream<Entry> written =

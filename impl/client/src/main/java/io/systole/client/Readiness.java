@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A service's report that it is ready on a node. The program that started the service waits for it.
+ * A service's report that it is ready on a node. The service's starter waits for this report.
  *
- * @param boot the id of the node's current boot, as in {@code /proc/sys/kernel/random/boot_id}. A
- *     waiting program accepts a report only if their boot ids are equal, or one is a prefix of the
- *     other
+ * @param boot the id of the node's current boot, as in {@code /proc/sys/kernel/random/boot_id}.
+ *     {@code await} accepts a report only if the report's boot id equals this id, or if either id
+ *     is a prefix of the other
  */
 public record Readiness(Coordinator store, String node, String service, String boot) {
   /** Creates a report without a boot id. It outlasts reboots, until it is reset. */

@@ -16,7 +16,6 @@ import io.systole.xml.Element;
  */
 public interface ClusterEngine extends AutoCloseable {
 
-  /** The node on which this engine runs. */
   NodeName self();
 
   /**
@@ -50,8 +49,8 @@ public interface ClusterEngine extends AutoCloseable {
   }
 
   /**
-   * Turns patient mode on or off. In this mode, a paused node keeps its full time to answer the
-   * engine, even if some node calls {@link #expel}. Most engines always behave like that. The call
+   * Turns patient mode on or off. In this mode, a briefly paused node has the engine's full timeout
+   * to answer, even if some node calls {@link #expel}. Most engines are always patient. The call
    * may block while the engine is paused.
    */
   default void setPatient(boolean patient) throws EngineException {}

@@ -9,11 +9,7 @@ public interface EngineListener {
 
   void viewChanged(View view);
 
-  /**
-   * A message arrived.
-   *
-   * @param sender a member of the last reported view
-   */
+  /** A message arrived. Its sender is a member of the last reported view. */
   void delivered(NodeName sender, Element message);
 
   /**

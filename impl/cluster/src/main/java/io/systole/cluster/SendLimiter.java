@@ -66,7 +66,7 @@ public final class SendLimiter {
     }
   }
 
-  /** Sets how many further messages wait elsewhere, for example until a view is complete. */
+  /** Sets the number of messages that wait in other queues and count towards the limit. */
   public void hold(int messages) {
     lock.lock();
     try {

@@ -25,7 +25,6 @@ final class CatchUp {
 
   private record Image(NodeName source, Position position, ImageReader reader) {}
 
-  /** Drops the request and the image that are under way. */
   void stop() {
     asked = Optional.empty();
     image = Optional.empty();
@@ -47,14 +46,14 @@ final class CatchUp {
     image = image.filter(begun -> begun.source().equals(source));
     Fetch.Builder fetch = Fetch.newBuilder().setPosition(own);
     image.ifPresent(begun -> fetch.setImage(begun.position()).setPart(begun.reader().parts()));
-    // A repeated request keeps its number, so that a late reply to the first is accepted.
+    // A retry has the number of the original request, so that a late reply is still accepted.
     boolean repeated = asked.filter(open -> open.source().equals(source)).isPresent();
     fetch.setNumber(repeated ? numbers : ++numbers);
     asked = Optional.of(new Asked(source, fetch.build(), now));
     return Optional.of(fetch.build());
   }
 
-  /** Whether {@code supply} answers the pending request, and continues from {@code own}. */
+  /** Whether {@code supply} answers the pending request, and begins at position {@code own}. */
   boolean expects(NodeName sender, Supply supply, Position own) {
     return asked
         .filter(open ->

@@ -21,18 +21,17 @@ import java.util.TreeMap;
  * or the copies have diverged, it sends an image of the whole store, one part per request.
  */
 final class CatchUpSource {
-  /** The memory for recent records. A quarter of the store's size is used if that is more. */
+  /** The memory limit for recent records is this, or a quarter of the store's size if more. */
   static final long MIN_TAIL_BYTES = 32 << 20;
 
-  /** An image whose next part nobody asks for is dropped after this time. */
+  /** The transfer of a store image is abandoned if no part is requested for this long. */
   static final Duration IMAGE_LIMIT = Duration.ofSeconds(30);
 
   private static final int MAX_SUPPLY_BYTES = 2 << 20;
 
-  /** The memory overhead of each record and of each command. */
   private static final int OVERHEAD_BYTES = 256;
 
-  /** The recent records, each keyed by the position before it. */
+  /** The recent journal records, each keyed by the log position to which it is applied. */
   private final NavigableMap<Position, JournalRecord> tail = new TreeMap<>(Positions.ORDER);
 
   private final Map<NodeName, Transfer> transfers = new HashMap<>();

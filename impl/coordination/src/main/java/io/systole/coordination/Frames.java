@@ -24,7 +24,7 @@ final class Frames {
   sealed interface Read {
     record Whole(ByteString content) implements Read {}
 
-    /** The input ends before the frame does. */
+    /** The input ends in the middle of the frame. */
     record Cut() implements Read {}
 
     record BadHead() implements Read {}

@@ -31,7 +31,7 @@ final class JournalFile implements AutoCloseable {
   static final ByteString FORMAT = ByteString.copyFromUtf8("systole store 3\n");
   static final int SEAL_BYTES = Long.BYTES + Integer.BYTES;
 
-  /** An image is forced to the disk in steps of this size, so other writes never wait long. */
+  /** A store image is synced in steps of this size, so that other writes never wait long. */
   private static final long STEP_BYTES = 4 << 20;
 
   private final FileChannel channel;
@@ -41,7 +41,6 @@ final class JournalFile implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Opens a file, and truncates it to {@code length} bytes. */
   static JournalFile resume(Path file, long length) throws IOException {
     JournalFile opened =
         new JournalFile(FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE));
@@ -128,7 +127,7 @@ final class JournalFile implements AutoCloseable {
     }
   }
 
-  /** Forces the file to the disk, and writes the new length to the seal without forcing that. */
+  /** Syncs the file, and then records its new length in the seal. The seal is not synced. */
   private void force() throws IOException {
     channel.force(false);
     forced = channel.position();

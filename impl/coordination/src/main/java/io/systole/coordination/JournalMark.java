@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A file outside the journal's folder that records the journal's latest log position. If the
- * journal is behind this mark, it was removed or restored from a backup: the mark is never ahead of
- * an intact journal. An unreadable mark proves nothing.
+ * A file outside the journal's folder that records the journal's latest log position. This mark is
+ * never ahead of an intact journal. So a journal that is behind the mark was removed or restored
+ * from a backup. An unreadable mark is ignored.
  */
 public final class JournalMark implements AutoCloseable {
   private static final int NUMBERS_BYTES = 4 * Long.BYTES;
@@ -34,13 +34,16 @@ public final class JournalMark implements AutoCloseable {
     }
   }
 
-  /** Whether the journal is behind this mark, which shows that it has lost records. */
+  /** Whether this mark is ahead of the journal, which means that the journal lost records. */
   public boolean isAheadOf(Position journal) {
     return written.getPromised() > journal.getPromised()
         || Positions.isNewer(written, journal.toBuilder().clearMark().build());
   }
 
-  /** Records a position that the journal has on disk. Syncs only when a new term is promised. */
+  /**
+   * Records the log position that the journal has on disk. The mark is synced only when the replica
+   * has promised a new term.
+   */
   public void write(Position position) throws IOException {
     ByteBuffer bytes =
         ByteBuffer.allocate(BYTES)

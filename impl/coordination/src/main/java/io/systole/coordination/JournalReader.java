@@ -21,10 +21,10 @@ import java.util.Optional;
 final class JournalReader {
   private static final String NAME = "systole store ";
 
-  /** In format 1, frames hold lists of records, and the first is a whole image. It has no seal. */
+  /** Format 1 has no seal. Each frame is a list of records, and the first has the whole store. */
   private static final ByteString FORMAT_1 = ByteString.copyFromUtf8(NAME + "1\n");
 
-  /** Format 2 has the layout of format 3. The versions that wrote it ignore recorded voters. */
+  /** Format 2 has the layout of format 3, but its releases ignore the voters in a journal. */
   private static final ByteString FORMAT_2 = ByteString.copyFromUtf8(NAME + "2\n");
 
   private final Path file;

@@ -15,7 +15,10 @@ import java.util.concurrent.Executor;
  * the records appended meanwhile. The journal's own thread adds only the last few records.
  */
 final class JournalRewrite {
-  /** The background thread stops at this many uncopied bytes, or after {@code MAX_ROUNDS}. */
+  /**
+   * The background thread stops when at most this many bytes remain to be copied, or after {@code
+   * MAX_ROUNDS} passes.
+   */
   private static final long LAST_BYTES = 1 << 20;
 
   private static final int MAX_ROUNDS = 16;
@@ -45,7 +48,7 @@ final class JournalRewrite {
     return covered.isDone();
   }
 
-  /** Copies the remaining records of the old file, and returns the new file. */
+  /** Copies the last records from the old journal file to the new file, and returns the latter. */
   JournalFile finish() throws IOException {
     try {
       long _ = fresh.appendRest(old, covered.join());

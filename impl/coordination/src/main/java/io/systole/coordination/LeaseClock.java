@@ -17,13 +17,12 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Finds the expired leases. It does not end them: a replicated command does that on all replicas. A
- * lease's time starts when this clock first sees its grant or renewal, so later than for its
- * holder. The cost of a call depends on the leases that changed or are due, not on the number of
- * all leases.
+ * Finds the expired leases, which a replicated command then ends on all replicas. A lease's timer
+ * starts when this clock sees the grant or renewal, and so later than the holder's own timer. A
+ * call takes time only for the leases that have changed or are due.
  */
 final class LeaseClock {
-  /** Deadlines of ended leases are purged when they outnumber the live leases by this many. */
+  /** The deadlines of ended leases are purged once they exceed the live leases by this many. */
   private static final int MAX_ENDED = 1024;
 
   private final Map<Long, Deadline> byId = new HashMap<>();
@@ -40,7 +39,7 @@ final class LeaseClock {
 
   private record Deadline(LeaseRecord lease, Duration at) {}
 
-  /** Gives every lease its full time again, after a period in which no holder could renew. */
+  /** Restarts the timers of all leases, after a period in which no holder could renew. */
   void restart() {
     byId.clear();
     byTime.clear();
@@ -102,7 +101,7 @@ final class LeaseClock {
     return deadline(lease).map(at -> at.minus(now)).orElse(Duration.ofSeconds(lease.getSeconds()));
   }
 
-  /** Starts the time of the leases that the log has granted or renewed since the last call. */
+  /** Starts the timers of the leases that were granted or renewed since the last call. */
   private void follow(Store store, Duration now) {
     if (store.epoch() != seenEpoch) {
       restart();

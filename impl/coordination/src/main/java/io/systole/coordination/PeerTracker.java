@@ -46,7 +46,6 @@ final class PeerTracker {
       seen = joined;
     }
 
-    /** The peer's last heartbeat, or an empty heartbeat if none has arrived. */
     Heartbeat beat() {
       return beat;
     }
@@ -156,7 +155,7 @@ final class PeerTracker {
 
   /**
    * The replicas that are ready for the store's next round. A replica that was left out of the
-   * latest round counts only once its heartbeat shows that it knows of that round.
+   * latest round is included only once its heartbeat names that round.
    */
   Map<NodeName, Heartbeat> ready(Heartbeat own, Duration now) {
     Map<NodeName, Heartbeat> beats = answering(now);
@@ -169,7 +168,7 @@ final class PeerTracker {
     return beats;
   }
 
-  /** Whether the latest round has exactly these members, and no member has given the round up. */
+  /** Whether the latest round consists of the ready replicas, and none reports it as broken. */
   boolean isSettled(Map<NodeName, Heartbeat> ready) {
     return latest.getView().equals(view)
         && latest.getMembersCount() == ready.size()

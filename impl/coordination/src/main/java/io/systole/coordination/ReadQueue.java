@@ -80,7 +80,10 @@ final class ReadQueue {
     }
   }
 
-  /** Requeues all pending reads when the store's round ends, since its log indexes are void. */
+  /**
+   * Requeues all pending reads when the store's round ends. The log indexes that they were waiting
+   * for are no longer valid.
+   */
   void askAgain() {
     probe = Optional.empty();
     while (!probed.isEmpty()) {

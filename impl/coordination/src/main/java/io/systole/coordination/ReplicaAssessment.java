@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A replica's conclusions from the current heartbeats: whether it calls a round, why it does not
- * serve, and whether an administrator may accept its copy.
+ * Concludes from the current heartbeats whether this replica starts a round, why it does not serve,
+ * and whether an administrator may accept its copy of the store.
  *
  * @param own the heartbeat that this replica would send now
  */
@@ -37,8 +37,8 @@ record ReplicaAssessment(
   /** The members of the round that this replica has to call now, if any. */
   Optional<Set<NodeName>> membersToCall() {
     Map<NodeName, Heartbeat> ready = roster.ready(own, now);
-    // Wait for the first heartbeat of the latest round's members. A process that has never served
-    // may be outdated, so it waits for all peers.
+    // Wait until each member of the latest round has sent a heartbeat in this view. If this process
+    // has never served, its knowledge may be outdated, so wait for all peers.
     boolean waits =
         roster.awaited(now).stream().anyMatch(peer -> !state.inStep() || roster.isInLatest(peer));
     return isQuorate()
@@ -50,7 +50,6 @@ record ReplicaAssessment(
         : Optional.empty();
   }
 
-  /** Why the replica does not serve. */
   Optional<StoreCondition.Reason> reason() {
     if (state.view().isEmpty()) {
       return Optional.of(StoreCondition.Reason.OUT);
@@ -88,7 +87,7 @@ record ReplicaAssessment(
     };
   }
 
-  /** Why the administrator must wait with a consent: another replica may have a newer copy. */
+  /** The reason to refuse a consent for now, if another replica may have a newer copy. */
   Optional<String> obstacleToConsent() {
     Set<NodeName> unknown = new TreeSet<>(state.view().orElseThrow().nodes());
     unknown.removeAll(reachable().keySet());

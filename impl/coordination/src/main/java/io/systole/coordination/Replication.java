@@ -156,14 +156,14 @@ final class Replication {
     note(new ReadinessEvent.Woke(world.now(), !roster.peers().isEmpty(), state.round()));
   }
 
-  /** Gives the machine an event, and returns whether it was accepted. */
+  /** Passes an event to the replica's machine, and returns whether the event was accepted. */
   boolean step(StoreEvent event) {
     boolean accepted = apply(event);
     deliverOwn();
     return accepted;
   }
 
-  /** Completes a change of the voters. The next log entry does so; the leader adds a no-op. */
+  /** If the voters are changing, the leader appends a no-op: any log entry ends the change. */
   void endChange() {
     if (state.copy().position().getFormerCount() > 0
         && state.round().filter(round -> round.leader().equals(machine.self())).isPresent()) {
@@ -303,8 +303,8 @@ final class Replication {
           .filter(round -> round.isGreeted() && Positions.isNewer(round.hellos().newest(), own))
           .map(round -> round.hellos().source());
     }
-    // Stay with the replica that has sent part of an image, even if a new view has begun and its
-    // first heartbeat in that view has not arrived yet.
+    // Keep fetching a store image from the replica that began to send it, even if that replica has
+    // not sent a heartbeat in the current view yet.
     Duration now = world.now();
     return catchUp
         .imageSource()
@@ -318,7 +318,7 @@ final class Replication {
       Optional<StoreEvent> change = catchUp.take(sender, supply);
       boolean taken = change.map(this::step).orElse(true);
       note(new ReadinessEvent.Supplied(taken && supply.getComplete(), world.now()));
-      // Ask for more at once only if the reply had data. Otherwise wait for the next tick.
+      // Send the next request now if the reply had data, and otherwise at the next tick.
       if (taken && (change.isPresent() || supply.hasPart())) {
         review();
       }

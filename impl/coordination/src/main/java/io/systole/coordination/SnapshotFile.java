@@ -22,9 +22,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A saved store: a line that names the format, the parts of its image as {@link Frames}, zeros up
- * to a multiple of 512 bytes, and the SHA-256 of all that. {@code etcdctl snapshot save} recognises
- * the checksum by that length. A snapshot has the keys and leases, and no history.
+ * A saved store with its keys and leases, but no history. The file has a line that names the
+ * format, the store's image as {@link Frames}, zeros up to a multiple of 512 bytes, and the SHA-256
+ * of all preceding bytes. {@code etcdctl snapshot save} needs the padding to recognise the
+ * checksum.
  */
 public final class SnapshotFile {
   private static final String NAME = "systole snapshot ";
@@ -53,7 +54,7 @@ public final class SnapshotFile {
     void take(byte[] part) throws E;
   }
 
-  /** The file is not a complete snapshot. The message is worded to follow the file's name. */
+  /** The file is no complete snapshot. The message lacks its subject: "is damaged ...". */
   public static final class Unusable extends IOException {
     private static final long serialVersionUID = 1L;
 

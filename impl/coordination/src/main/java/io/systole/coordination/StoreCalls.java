@@ -49,7 +49,6 @@ public record StoreCalls(
     ByteString prefix,
     boolean local,
     boolean socket) {
-  /** Creates the operations for a client of the etcd port, which is not on the local socket. */
   public StoreCalls(
       StoreServer server, String cluster, String user, ByteString prefix, boolean local) {
     this(server, cluster, user, prefix, local, false);

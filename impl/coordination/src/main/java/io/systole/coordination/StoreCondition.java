@@ -22,7 +22,6 @@ public record StoreCondition(
     boolean changing,
     ImmutableList<Replica> replicas,
     ImmutableList<String> warnings) {
-  /** Why a replica does not serve. */
   public enum Reason {
     /** The replicas are forming a term. That takes a moment. */
     STARTING,
@@ -31,19 +30,15 @@ public record StoreCondition(
     NO_QUORUM,
     /** A replica that the store needs is in the group and does not answer. */
     NEEDS_PEER,
-    /** The reachable copies may lack writes. More replicas, or a consent, are needed. */
+    /** The reachable copies may lack writes. More replicas must start, or a consent be given. */
     NEEDS_CONSENT,
     /** The replica has left the group, usually because of its disk. */
     OUT
   }
 
-  /**
-   * The reason for a wait.
-   *
-   * @param text sentences for the administrator, with the remedy
-   */
+  /** The reason for a wait. {@code text} explains it to the administrator, with the remedy. */
   public record Waiting(Reason reason, String text) {
-    /** Whether the cause persists, so that waiting alone does not help. */
+    /** Whether the replica is unlikely to serve soon, because it is not merely starting up. */
     public boolean isLasting() {
       return reason != Reason.STARTING && reason != Reason.CATCHING_UP;
     }
@@ -57,16 +52,16 @@ public record StoreCondition(
     OUT,
     /** The replica's process is in the group, but does not answer. */
     SILENT,
-    /** The replica's node is up, but its process is not in the group. */
+    /** The node is up, but its store process has not joined the group of the replicas. */
     ABSENT
   }
 
   /**
-   * One replica, with the numbers that it has last reported, or 0.
+   * The last report of one replica. The numbers are 0 if the replica has reported nothing.
    *
-   * @param index the index of its last log entry
-   * @param lag how many entries it is behind the newest copy
-   * @param bytes the size of its keys and leases
+   * @param index the index of the replica's last log entry
+   * @param lag the number of log entries by which the replica is behind the newest copy
+   * @param bytes the size of the replica's keys and leases
    */
   public record Replica(
       NodeName node,

@@ -37,7 +37,7 @@ public final class StoreJournal implements AutoCloseable {
   /** A journal that is open for appending, and the copy that was read from it. */
   public record Opened(StoreJournal journal, StoreCopy copy) {}
 
-  /** A journal that has lost records which were on the disk. They may have been acknowledged. */
+  /** A journal has lost records that were on the disk, and that may have been acknowledged. */
   public static final class Damaged extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -48,7 +48,7 @@ public final class StoreJournal implements AutoCloseable {
       this.readable = readable;
     }
 
-    /** The store as of the last intact record, so maybe old. Empty if the image is damaged. */
+    /** The store up to the last intact record; empty if even the journal's image is damaged. */
     public Optional<StoreCopy> readable() {
       return readable;
     }
@@ -59,7 +59,7 @@ public final class StoreJournal implements AutoCloseable {
     this(file, copy, StoreJournal::inNewThread);
   }
 
-  /** Creates a journal with {@code copy}. {@code aside} runs the slow file work. */
+  /** Creates a journal that contains {@code copy}. Slow file work runs on {@code aside}. */
   StoreJournal(Path file, StoreCopy copy, Executor aside) throws IOException {
     this(file, write(file, copy), aside);
   }
@@ -166,7 +166,7 @@ public final class StoreJournal implements AutoCloseable {
     }
   }
 
-  /** Switches to {@code next}. The old file is closed in the background, as that is slow. */
+  /** Switches to the file {@code next}. Closing the old file is slow, so another thread does it. */
   private void use(JournalFile next) {
     JournalFile old = open;
     open = next;

@@ -31,7 +31,7 @@ final class StoreRecovery {
     this.world = world;
   }
 
-  /** Begins an era with {@code contents}, or with the current copy if none are given. */
+  /** Begins an era. The store gets the restored {@code contents}, or else keeps its own. */
   CompletableFuture<Long> begin(Optional<Store> contents) {
     ReplicaAssessment outlook = replication.outlook();
     Optional<String> obstacle = obstacle(outlook, contents.isPresent());
@@ -45,8 +45,8 @@ final class StoreRecovery {
             .setKnown(beats.values().stream().mapToLong(Heartbeat::getRevision).max().orElseThrow())
             .setEpochMillis(millis)
             .build();
-    // The era is the time of day, so that the later of two independent eras wins. If the clock is
-    // behind, a random step makes it unlikely that two eras get the same number.
+    // The era's number is the time of day, so that the later of two independent eras wins. If the
+    // clock is behind the last era, add a random step to that era, to make a tie unlikely.
     long next =
         PeerTracker.hellos(beats).newest().getEra() + 1 + Math.floorMod(world.draw(), SPREAD);
     long era = Math.max(next, millis);
@@ -57,7 +57,7 @@ final class StoreRecovery {
     return revision;
   }
 
-  /** Completes a pending consent or restore. Call it at the first commit of the store's term. */
+  /** Completes the future of a consent or restore. Call it at the first commit of a term. */
   void served(Store store) {
     Optional<Begun> done = begun;
     begun = Optional.empty();

@@ -55,7 +55,7 @@ public final class StoreServer {
   private final Map<NodeName, Duration> joinedAt = new HashMap<>();
   private final Set<Runnable> observers = new LinkedHashSet<>();
 
-  /** Commits wait here until the machine's step ends, as clients' callbacks call this server. */
+  /** Commits are queued until the machine's step ends, since their callbacks reenter the server. */
   private final Deque<StoreEffect.Commit> commits = new ArrayDeque<>();
 
   private Store committed = Store.EMPTY;
@@ -63,7 +63,7 @@ public final class StoreServer {
   private long expiringIndex;
   private Optional<String> outBecause = Optional.empty();
 
-  /** Whether this replica has committed a record in the store's current term. */
+  /** Whether this replica has seen a commit in the store's current term. */
   private boolean current;
 
   private boolean hasServed;
@@ -73,7 +73,7 @@ public final class StoreServer {
   /** Whether requests fail at once, because the store is not expected to serve soon. */
   private boolean hopeless = true;
 
-  /** The server's environment. No call blocks or calls back. */
+  /** The clock, network and disk of the server. No method blocks or calls the server. */
   public interface World {
     Duration now();
 
@@ -87,7 +87,7 @@ public final class StoreServer {
     /** Writes records in call order, and passes the last of each batch to {@link #saved}. */
     void save(StoreEffect.Save save);
 
-    /** Saves a store that is about to be replaced to a file, before any later save is written. */
+    /** Backs up a store that is about to be replaced, before any later record is written. */
     void setAside(Store store);
 
     /** Sentences about faults of the disk or the network that do not stop the store. */
@@ -101,7 +101,7 @@ public final class StoreServer {
     this.eras = new StoreRecovery(replication, world);
   }
 
-  /** Resets the state to that of a new process. Call it before the node joins the group. */
+  /** Resets the server as if its process had just started. Call it before joining the group. */
   public void reset(StoreCopy copy) {
     outBecause = Optional.empty();
     forget(copy);
@@ -151,7 +151,8 @@ public final class StoreServer {
    * @param age an upper bound for the time since the fencing began
    */
   public void fenced(NodeName node, Duration age) {
-    // For a voter never seen here, use this process's join time: it can't have joined later.
+    // A voter that this process has never seen can't have joined later than this process. So this
+    // process's join time stands in for the voter's.
     boolean voter = state().copy().position().getVotersList().contains(node.value());
     Duration joined = joinedAt.get(voter && !joinedAt.containsKey(node) ? self() : node);
     if (joined != null
@@ -194,8 +195,8 @@ public final class StoreServer {
   }
 
   /**
-   * Returns this node's own copy, even while the store does not serve. Before its first term a
-   * process has only its journal, whose last writes may not have been acknowledged.
+   * Returns this node's copy of the store, even while the store does not serve. Until this process
+   * has served, the copy is the journal's, and may have writes that were never acknowledged.
    */
   public CompletableFuture<Applied> readOwnCopy() {
     StoreCopy copy = state().copy();
@@ -217,13 +218,13 @@ public final class StoreServer {
     notifyObservers();
   }
 
-  /** Runs {@code observer} at each new revision and tick. Run the result to unsubscribe. */
+  /** Runs {@code observer} at each new revision and tick. Returns a task that unsubscribes. */
   public Runnable observe(Runnable observer) {
     observers.add(observer);
     return () -> observers.remove(observer);
   }
 
-  /** The newest committed store. It is meaningful only after a request has succeeded. */
+  /** The newest committed store. It may be empty or old until a request has succeeded. */
   public Store committed() {
     return committed;
   }
@@ -251,7 +252,7 @@ public final class StoreServer {
   }
 
   /**
-   * The administrator accepts the newest reachable copy, although it may be old.
+   * Gives the administrator's consent to go on with the newest reachable copy of the store.
    *
    * @return the new revision, once the store serves; or a {@link ConsentException}
    */
@@ -337,7 +338,7 @@ public final class StoreServer {
 
   /**
    * Ends the leases that are due. The leader appends the expiry to its log at once. A later renewal
-   * then has to wait for that log entry, so the holder finds that the lease has ended.
+   * waits for that log entry, and thus reports to the holder that the lease has ended.
    */
   private void expireLeases() {
     boolean leading = state().round().orElseThrow().leader().equals(machine.self());
@@ -419,7 +420,7 @@ public final class StoreServer {
 
   private void renew(Probe probe) {
     for (long id : probe.getLeasesList()) {
-      // A refused renewal needs no handling: the holder learns of the expiry from the log.
+      // If the lease has expired, its holder learns that from the expiry's log entry.
       state().copy().store().lease(id, "").ifPresent(lease -> leases.renewed(lease, world.now()));
     }
   }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * leader knows the age of the revisions. Only one thread may use it.
  */
 public final class StoreUpkeep {
-  /** How often history is discarded per retention period. It lasts at most 1/256 too long. */
+  /** History is discarded this often per retention period, so it stays at most 1/256 too long. */
   private static final int STEPS = 256;
 
   private final StoreLimits limits;

@@ -47,7 +47,7 @@ final class WriteQueue {
     }
   }
 
-  /** Numbers commands from a random start, to differ from an earlier process's in the log. */
+  /** Starts the command numbers at random, so that they differ from an earlier process's. */
   void numberFrom(long random) {
     numbers = random >>> 2;
   }

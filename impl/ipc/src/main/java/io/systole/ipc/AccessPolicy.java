@@ -31,8 +31,8 @@ public record AccessPolicy(String owner, Optional<String> group) {
    */
   public static AccessPolicy withGroup(String group) throws IpcException {
     try {
-      // Check that the group exists. Use the JDK and no native call, since this runs at each
-      // daemon's start (decision 21).
+      // Check that the group exists. Use the JDK, because a native call would slow down the start
+      // of each daemon (ADR 21).
       var _ =
           FileSystems.getDefault()
               .getUserPrincipalLookupService()

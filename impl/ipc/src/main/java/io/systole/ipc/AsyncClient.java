@@ -7,12 +7,16 @@ import java.util.concurrent.CompletableFuture;
 public interface AsyncClient extends AutoCloseable {
 
   /**
-   * Sends a request. Callbacks that are already attached to {@code answer} run in the server's
-   * order of replies and events. On an error, {@code answer} fails with an {@link IpcException}.
+   * Sends a request, and completes {@code answer} with the reply or an {@link IpcException}. A
+   * callback that was attached to {@code answer} before this call runs before any later reply or
+   * event of the server is handled.
    */
   void send(Element body, CompletableFuture<Element> answer);
 
-  /** Sends a request. Later events can overtake a callback attached to the returned future. */
+  /**
+   * Sends a request. A callback that is attached to the returned future may run only after later
+   * events of the server have been handled.
+   */
   default CompletableFuture<Element> requestAsync(Element body) {
     CompletableFuture<Element> answer = new CompletableFuture<>();
     send(body, answer);

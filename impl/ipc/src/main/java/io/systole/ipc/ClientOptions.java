@@ -44,7 +44,7 @@ public record ClientOptions(
     return new ClientOptions(socket, role, build, connectTimeout, requestTimeout, true, user);
   }
 
-  /** These options with another user's rights. Only root and the server's user may use them. */
+  /** Options for acting as another user, which only root and the server's user may do. */
   public ClientOptions onBehalfOf(String other) {
     return new ClientOptions(
         socket, role, build, connectTimeout, requestTimeout, compressed, Optional.of(other));

@@ -16,7 +16,7 @@ import java.util.Optional;
 enum Codec {
   /** XML in UTF-8. */
   NONE(0),
-  /** {@link Zstandard}. Payloads that would not gain from compression stay plain. */
+  /** XML compressed by {@link Zstandard}, or plain XML where compression would not pay. */
   ZSTANDARD(1);
 
   private static final String NONE_NAME = "none";

@@ -70,7 +70,7 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
     try {
       end = Optional.of(timers.schedule(stop, limit.toMillis(), TimeUnit.MILLISECONDS));
     } catch (RejectedExecutionException closed) {
-      // The server has closed and its timers are gone, so treat the timeout as expired.
+      // The server has closed and stopped its timers, so let the timeout expire at once.
       stop.run();
       end = Optional.empty();
     }

@@ -30,7 +30,7 @@ final class FrameReader {
   @FunctionalInterface
   interface Patience {
 
-    /** Gives the peer {@code limit} to send the rest. Closing the result cancels the timeout. */
+    /** Starts the timeout for the rest of a frame. Closing the returned object cancels it. */
     Waiting begin(Duration limit);
 
     interface Waiting extends AutoCloseable {

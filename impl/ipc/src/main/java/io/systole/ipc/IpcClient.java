@@ -60,7 +60,7 @@ public final class IpcClient implements AsyncClient {
     this.connection = connect.apply(TIMERS);
   }
 
-  /** Connects the socket, on the reading thread and before the hello is sent. It may block. */
+  /** The blocking step that connects the socket. The reading thread runs it before the hello. */
   @FunctionalInterface
   private interface Approach {
     void make() throws IpcException;
@@ -110,7 +110,7 @@ public final class IpcClient implements AsyncClient {
     return client.begin(() -> {});
   }
 
-  /** Runs a task whose clients reach these servers of this process without their sockets. */
+  /** Runs a task. Its clients connect to the given servers in memory, and not by socket. */
   public static <T> T withNeighbours(Map<Path, IpcServer> bySocket, Supplier<T> task) {
     return ScopedValue.where(NEIGHBOURS, bySocket).call(task::get);
   }
@@ -153,9 +153,9 @@ public final class IpcClient implements AsyncClient {
   }
 
   /**
-   * Sends a request and waits up to two seconds for its reply. If none comes, it only confirms that
-   * the server has queued the request: it sends {@code query} and waits for that reply, since a
-   * server takes requests in order.
+   * Sends a request, and waits until the server has answered or at least queued it. After two
+   * seconds without a reply, this method sends {@code query}. A server takes requests in order, so
+   * the reply to {@code query} proves that the first request is queued.
    */
   public void queue(Element body, Element query) throws IpcException {
     CompletableFuture<Element> answer = new CompletableFuture<>();
@@ -186,7 +186,10 @@ public final class IpcClient implements AsyncClient {
     }
   }
 
-  /** Sends a request and waits. The reading thread calls {@code first} before later events. */
+  /**
+   * Sends a request, and waits for the reply. {@code first} receives the reply on the reading
+   * thread, before any later event is delivered.
+   */
   public void subscribe(Element body, Consumer<Element> first) throws IpcException {
     Element _ =
         request(
@@ -325,7 +328,7 @@ public final class IpcClient implements AsyncClient {
     Element said = read().orElseThrow(this::closedError);
     IpcMessages.Welcome welcome = IpcMessages.parseWelcome(said);
     if (!said.attribute(IpcMessages.USER).equals(options.user())) {
-      // The server is too old to know the user attribute, and would grant this process's rights.
+      // An old server ignores the attribute user, and would apply this process's own rights.
       throw new IpcException(
           IpcException.Kind.REFUSED,
           new IpcError(

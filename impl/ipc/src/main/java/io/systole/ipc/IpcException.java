@@ -14,7 +14,7 @@ public final class IpcException extends Exception {
     ABSENT,
     /** The peer has refused the connection, or has cut it off. */
     REFUSED,
-    /** No answer within the time given. */
+    /** The peer did not answer or finish its message within the timeout. */
     TIMED_OUT,
     CLOSED,
     /** The queue of outgoing requests is full. */

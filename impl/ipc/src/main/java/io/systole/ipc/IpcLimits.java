@@ -22,9 +22,8 @@ public record IpcLimits(
     XmlLimits message) {
 
   /**
-   * The heap bytes to allow per byte and per XML element of a message. A parsed message needs
-   * several times its length, and more than a kilobyte per element with the objects derived from
-   * it.
+   * The estimated heap use per byte and per XML element of a message. A parsed message takes
+   * several times its length, and the objects derived from each element take over a kilobyte.
    */
   private static final int HEAP_PER_BYTE = 20;
 
@@ -36,7 +35,7 @@ public record IpcLimits(
   public static final IpcLimits DEFAULT =
       new IpcLimits(4096, 64, 4096, Duration.ofSeconds(5), Duration.ofSeconds(30), MESSAGE);
 
-  /** Limits that do not shrink with the heap, for servers to which daemons send whole CIBs. */
+  /** The limits for servers that receive whole CIBs. They do not depend on the heap's size. */
   public static final IpcLimits WHOLE_CIBS =
       new IpcLimits(
           4096, 64, 4096, Duration.ofSeconds(5), Duration.ofSeconds(30), XmlLimits.MESSAGE);

@@ -11,7 +11,7 @@ final class IpcMessages {
   /** The only version of the protocol so far. */
   static final int VERSION = 1;
 
-  /** The hello's attribute for the user whose rights apply. The welcome confirms it. */
+  /** The hello's attribute that names the user to act as. The server's welcome repeats it. */
   static final String USER = "user";
 
   private static final String HELLO = "hello";
@@ -29,7 +29,7 @@ final class IpcMessages {
     static final Hello UNHEARD = new Hello("unnamed", "unknown", Codec.NONE);
   }
 
-  /** The server's reply to a hello: its build and the codec. */
+  /** The server's reply to a hello: the server's build id and the chosen codec. */
   record Welcome(String build, Codec codec) {}
 
   /** A request with its number, which its reply repeats. */

@@ -27,7 +27,7 @@ public final class IpcServer implements AutoCloseable {
   /** The pause after a failed accept, which gives time to free file descriptors, for example. */
   private static final long ACCEPT_PAUSE_MILLIS = 100;
 
-  /** How long the last answers may take to be read when the server closes. */
+  /** How long a closing server waits for its clients to read their last answers. */
   private static final long CLOSE_MILLIS = 2_000;
 
   private final ServerOptions options;
@@ -58,7 +58,7 @@ public final class IpcServer implements AutoCloseable {
     return open(options, handler, () -> Threads.timers("ipc-" + options.role() + "-timers", 1));
   }
 
-  /** Starts a server with given timers. It creates them after binding, and stops them on close. */
+  /** Starts a server. It calls {@code timers} after binding, and stops the timers on close. */
   static IpcServer open(
       ServerOptions options, ServerHandler handler, Supplier<ScheduledThreadPoolExecutor> timers)
       throws IpcException {

@@ -20,16 +20,16 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * A file whose lock shows that a server is alive, and that holds the server's process id. Only the
- * daemons' user can open it, so nobody else can hold the lock.
+ * The lock file of a socket. It contains the server's process id, and stays locked while the server
+ * lives. Only the daemons' user can open the file, so nobody else can hold the lock.
  */
 record LockFile(Path file) {
 
   private static final Path OWN_PROCESS = Path.of("/proc/self");
 
   /**
-   * A lock that this process holds. {@code reader} has only served to verify the file, but stays
-   * open: the kernel releases the lock when the process closes any channel to the file.
+   * A lock that this process holds. {@code reader} is no longer used, but must stay open, because
+   * the kernel releases the lock when the process closes any channel to the file.
    */
   record Held(Path file, FileLock lock, FileChannel writer, FileChannel reader)
       implements AutoCloseable {
@@ -76,8 +76,8 @@ record LockFile(Path file) {
   }
 
   /**
-   * Whether the path has a file that other users may have created or may have locked. Earlier
-   * versions made the file readable, and read access is enough to take a lock.
+   * Whether another user may have created or locked the lock file. Earlier versions made the file
+   * readable by others, and read access is enough to take a lock.
    */
   boolean isOpenToOthers() throws IOException {
     return Files.exists(file, LinkOption.NOFOLLOW_LINKS)

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  */
 final class Outbox {
 
-  /** The most queued changes of one family. Beyond that, sending the whole state is cheaper. */
+  /** The most queued changes of one object. Beyond that, sending its whole state is cheaper. */
   static final int MAX_CHANGES = 64;
 
   private final int maxQueued;
@@ -78,8 +78,8 @@ final class Outbox {
   }
 
   /**
-   * Queues a change to the object {@code family}. If too many of its changes wait, it queues the
-   * object's whole state under {@code key} instead. The queue's limit does not apply.
+   * Queues a change to the object named {@code family}. If too many of that object's changes are
+   * queued, its whole state is queued under {@code key} instead. The queue's limit does not apply.
    */
   void offerChange(String key, String family, Message change, Supplier<Message> whole) {
     lock.lock();

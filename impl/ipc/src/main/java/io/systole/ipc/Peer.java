@@ -5,15 +5,16 @@ import java.util.function.Supplier;
 
 /** A client as its server sees it, from the hello until its connection ends. */
 public interface Peer {
-  /** The {@link #role} with which a command run by an agent pauses that agent's timeout. */
+  /**
+   * The {@link #role} of a command that an agent has run, when the command asks the executor to
+   * pause the agent's timeout.
+   */
   String WAITING_AGENT = "waiting-agent";
 
   /** The connection's number, which is unique within its server. */
   long number();
 
-  /**
-   * The name that the client gave in its hello. It is for display only and is not authenticated.
-   */
+  /** The name that the client gave in its hello. It is not authenticated. */
   String role();
 
   String build();

@@ -152,7 +152,7 @@ final class ServerConnection implements Peer {
     }
   }
 
-  /** The credentials for a client that acts as {@code user}. The client's group is dropped. */
+  /** The credentials of {@code user}, without a group, if this client may act as that user. */
   private Credentials onBehalfOf(String user) throws IpcException {
     if (user.equals(credentials.user())) {
       return credentials;
@@ -170,8 +170,8 @@ final class ServerConnection implements Peer {
   }
 
   /**
-   * Reads the client's hello and answers it. Even a refusal waits for the hello, because a client
-   * that is still writing cannot read the reason.
+   * Reads the client's hello and answers it. A refusal is also sent only after the hello, because a
+   * client that is still writing could not read the reason.
    */
   private boolean greet() throws IOException, IpcException {
     credentials = connection.peer();
@@ -277,7 +277,7 @@ final class ServerConnection implements Peer {
     return server.options().check();
   }
 
-  /** Wakes the reading thread if it waits for answers, so it sees that the connection ends. */
+  /** Wakes the reading thread if too many unanswered requests block it, so that it can end. */
   private void unblock() {
     inFlight.release(server.options().limits().maxInFlight());
   }

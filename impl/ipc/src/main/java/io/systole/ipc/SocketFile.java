@@ -127,8 +127,9 @@ final class SocketFile implements AutoCloseable {
   }
 
   /**
-   * Removes a socket or lock file that another user may have created. A lock file that other users
-   * can open stays only if a process answers at the socket: that is a daemon of an earlier version.
+   * Removes a socket or lock file that another user may have created. A lock file that others can
+   * open is kept if the socket is served, because the server is then a daemon of an earlier
+   * version.
    */
   private static void removeOfStrangers(Path socket, LockFile lockFile) throws IOException {
     if (Files.exists(socket, LinkOption.NOFOLLOW_LINKS) && LockFile.isOfStranger(socket)) {

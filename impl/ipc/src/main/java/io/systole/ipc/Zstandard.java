@@ -38,7 +38,7 @@ public final class Zstandard {
   /** Limits the decompression window of a frame to 8 MB. */
   private static final int MAX_WINDOW_LOG = 23;
 
-  /** Loaded for the first compressed message, so never in processes without compression. */
+  /** The codec is loaded at first use, so a process without compression never loads it. */
   private static final Supplier<Zstandard> SHARED = Suppliers.memoize(Zstandard::load);
 
   static {

@@ -1,4 +1,4 @@
-/** Local sockets: hello, frames, peer credentials. */
+/** The client and the server of the protocol on local sockets. */
 @NullMarked
 package io.systole.ipc;
 

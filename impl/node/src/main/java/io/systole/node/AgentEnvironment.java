@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** The folders and variables of the agents of a node. */
 public final class AgentEnvironment {
 
-  /** The folder of the image in a package. */
+  /** The folder in which the distribution's package installs Systole. */
   public static final Path INSTALLED = Path.of("/usr/lib/systole");
 
   private AgentEnvironment() {}
@@ -30,9 +30,9 @@ public final class AgentEnvironment {
   }
 
   /**
-   * The folders and environment variables with which this node runs all kinds of agents.
+   * The folders and environment variables with which this node runs its agents.
    *
-   * @param running the folder of the running image, if there is an image
+   * @param running the folder of the Systole image that this process runs from, if any
    */
   public static AgentSettings settings(NodeConfiguration configuration, Optional<Path> running) {
     return settings(configuration, running, HostSettings.ofFiles(configuration));

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Identifies the running build and the installed build. The image has a file with an id computed
- * from the digests of its contents. A process reads it at startup, so it can later detect that the
- * image was replaced.
+ * Identifies the running build and the installed build. Systole's image has a file with a build id,
+ * computed from the digests of the image's contents. A process reads the id at startup, so it can
+ * later detect that an update has replaced the image.
  */
 public final class Builds {
 
@@ -32,12 +32,12 @@ public final class Builds {
         .map(home -> Path.of(home).toAbsolutePath().normalize());
   }
 
-  /** The build that this process runs. */
+  /** The build id of this process. */
   public static String running() {
     return RUNNING;
   }
 
-  /** The build that a process started now would run. */
+  /** The build id that is installed now. After an update, it differs from the running id. */
   public static String installed() {
     Optional<Path> file = image().map(image -> image.resolve(FILE));
     if (file.isEmpty()) {
@@ -46,14 +46,14 @@ public final class Builds {
     try {
       return Files.readString(file.get()).strip();
     } catch (IOException e) {
-      // Return an id that no running process has, so that an incomplete image never matches one.
+      // Return an invalid id, so that an incomplete image never counts as the running build.
       return "unreadable: " + e.getClass().getSimpleName();
     }
   }
 
   /**
-   * Opens all jars of the class path now. If an update replaces them, classes that are loaded later
-   * then still come from the running build.
+   * Opens all jars of the class path now, so that this process keeps loading classes from its own
+   * build after an update has replaced the jars.
    */
   public static void holdFiles() {
     var _ = ClassLoader.getSystemResource("in-no-jar");

@@ -18,7 +18,7 @@ public final class EnvironmentFile {
     this.text = text;
   }
 
-  /** The last value of each name. Lines that are no assignment are ignored. */
+  /** Returns the variables in the text. The last assignment wins; other lines are ignored. */
   public static ImmutableSortedMap<String, String> parse(String text) {
     return new EnvironmentFile(text.replace("\r\n", "\n") + "\n").variables();
   }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The devices that a fencing is expected to use, according to the configuration. A device that must
- * be queried for its targets is assumed to cover all nodes.
+ * The fence devices that a fencing of a node is expected to use, judged by the configuration. A
+ * device that must be asked which nodes it can fence is assumed to fence all nodes.
  *
  * @param delay the sum of the devices' delays
  */

@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import java.util.logging.Logger;
 
 /**
- * The variables that Pacemaker's unit reads from files (Pacemaker Explained, "Host-Local
- * Configuration"). Agents receive all of them. The daemons obey only the two in {@code OBEYED}.
+ * The environment variables that Pacemaker's systemd unit reads from files such as {@code
+ * /etc/default/pacemaker} (Pacemaker Explained, "Host-Local Configuration"). Agents receive all
+ * these variables. The daemons obey only the two in {@code OBEYED}.
  */
 public final class HostSettings {
   /** Whether a node begins in standby or online. */
@@ -39,19 +40,19 @@ public final class HostSettings {
 
   private HostSettings() {}
 
-  /** The variables in Pacemaker's and SBD's files; none if several nodes share this machine. */
+  /** The variables set for Pacemaker and SBD on this machine; none if several nodes share it. */
   public static ImmutableSortedMap<String, String> ofFiles(NodeConfiguration node) {
     return node.isOnlyNode() ? read(FILES) : ImmutableSortedMap.of();
   }
 
-  /** A variable from {@code systole.xml}, or else from the environment, or else from the files. */
+  /** Looks a variable up in {@code systole.xml}, the environment, and then Pacemaker's files. */
   public static Optional<String> value(NodeConfiguration node, String name) {
     return Optional.ofNullable(node.agents().variables().get(name))
         .or(() -> Optional.ofNullable(System.getenv(name)))
         .or(() -> Optional.ofNullable(ofFiles(node).get(name)));
   }
 
-  /** Names each of Pacemaker's own variables that the daemons do not obey, with a remedy. */
+  /** A warning with a remedy for each {@code PCMK_} variable that the daemons ignore. */
   public static ImmutableList<String> withoutEffect(Map<String, String> variables) {
     return variables.keySet().stream()
         .filter(name -> name.startsWith("PCMK_") && !OBEYED.contains(name))

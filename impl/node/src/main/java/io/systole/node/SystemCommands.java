@@ -15,10 +15,9 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /**
- * The folder {@code HA_SBIN_DIR}. Agents look there for Pacemaker's commands and for programs of
- * the system, such as {@code sm-notify}. It is {@code /usr/sbin} if the running image's commands
- * are installed there. Otherwise it is a folder with links to the image's and the system's
- * programs.
+ * Provides the folder {@code HA_SBIN_DIR}, in which agents look both for Pacemaker's commands and
+ * for system programs such as {@code sm-notify}. The folder is {@code /usr/sbin} if the running
+ * image's commands are installed there, and otherwise a folder of links to both.
  */
 public final class SystemCommands {
 
@@ -39,7 +38,7 @@ public final class SystemCommands {
     this.links = links;
   }
 
-  /** The value of {@code HA_SBIN_DIR}; the image's bin until the folder of links is made. */
+  /** The value of {@code HA_SBIN_DIR}. Until the links exist, the image's bin stands in. */
   Path folder() {
     if (isInstalled()) {
       return system;
@@ -47,7 +46,7 @@ public final class SystemCommands {
     return Files.exists(links.resolve(SAMPLE)) ? links : image.resolve("bin");
   }
 
-  /** Makes the links, unless the system's folder is unchanged since the last time. */
+  /** Updates the folder of links, if {@code /usr/sbin} has changed since the last call. */
   public synchronized void update(Logger log) {
     Optional<FileTime> changed = Optional.of(FileTime.fromMillis(system.toFile().lastModified()));
     if (changed.equals(linked)) {

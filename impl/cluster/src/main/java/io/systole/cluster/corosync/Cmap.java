@@ -17,7 +17,6 @@ final class Cmap implements AutoCloseable {
   private static final int CMAP_MAP_ICMAP = 0;
   private static final int CMAP_MAP_STATS = 1;
 
-  /** The buffer size for a key name, larger than any key name. */
   private static final int KEY_BYTES = 256;
 
   /** The buffer size for a string value, larger than any node name. */

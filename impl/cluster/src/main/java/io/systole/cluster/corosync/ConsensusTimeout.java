@@ -53,8 +53,8 @@ final class ConsensusTimeout {
   }
 
   /**
-   * The raised consensus timeout: one token timeout for a slow node's pause, and one more until
-   * that node's links are up again.
+   * The raised consensus timeout is two token timeouts. The first allows for a slow node's pause,
+   * and the second for that node's links to come up again.
    */
   private static int neededMillis(Cmap settings) throws CorosyncException {
     return 2 * settings.number("runtime.config.totem.token");
@@ -68,7 +68,7 @@ final class ConsensusTimeout {
     if (!settings.has(BEFORE)) {
       return;
     }
-    // If a reload of corosync.conf has replaced the raised timeout, keep the reloaded one.
+    // Restore the old timeout, unless a reload of corosync.conf has set a new timeout meanwhile.
     if (settings.has(RAISED) && settings.number(RAISED) == configuredMillis(settings)) {
       int before = settings.number(BEFORE);
       if (before == 0) {

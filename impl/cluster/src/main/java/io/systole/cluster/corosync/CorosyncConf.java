@@ -24,10 +24,9 @@ import java.util.stream.Stream;
  */
 public final class CorosyncConf {
 
-  /** Corosync's default location of the file. */
   public static final Path DEFAULT = Path.of("/etc/corosync/corosync.conf");
 
-  /** The token timeout if the file sets none, and the increase for each node beyond two. */
+  /** Corosync's defaults for {@code token} and {@code token_coefficient}. */
   private static final int DEFAULT_TOKEN_MILLIS = 3000;
 
   private static final int DEFAULT_COEFFICIENT_MILLIS = 650;

@@ -66,10 +66,7 @@ public final class CorosyncEngine implements ClusterEngine {
   private final SendLimiter room = new SendLimiter();
   private final Thread loop;
 
-  /**
-   * The tasks that the loop thread has queued for itself, and its groups. No other thread uses
-   * these two fields.
-   */
+  /** Only the loop thread uses the fields {@code own} and {@code memberships}. */
   private final Deque<Runnable> own = new ArrayDeque<>();
 
   private final TreeMap<String, JoinedGroup> memberships = new TreeMap<>();
@@ -137,7 +134,7 @@ public final class CorosyncEngine implements ClusterEngine {
     }
   }
 
-  /** A call that preloads a part of the connection code by using it. The call may fail. */
+  /** A call into Corosync's libraries that is made only to load classes. It may fail. */
   @FunctionalInterface
   private interface Part {
     void use() throws CorosyncException;
@@ -249,7 +246,6 @@ public final class CorosyncEngine implements ClusterEngine {
     return patience;
   }
 
-  /** Returns the last quorum state that Corosync reported. */
   Optional<QuorumHeard> quorum() {
     return quorum;
   }
@@ -382,7 +378,7 @@ public final class CorosyncEngine implements ClusterEngine {
         if (!running || !mayPass || System.nanoTime() - end > 0) {
           throw e;
         }
-        // Poll, because no event reports that Corosync has started.
+        // Retry after a pause, because no event reports that Corosync has started.
         boolean[] _ = waiting.await(new int[0], (int) RETRY.toMillis());
       }
     }

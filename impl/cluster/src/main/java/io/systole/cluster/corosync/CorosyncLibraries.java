@@ -8,11 +8,7 @@ final class CorosyncLibraries {
 
   private CorosyncLibraries() {}
 
-  /**
-   * Returns the remedy for a Corosync library that is missing or too old.
-   *
-   * @param debianPackage the Debian package that contains the library
-   */
+  /** Returns the remedy for a missing or old Corosync library, given its Debian package. */
   static String install(String debianPackage) {
     return "install Corosync 3.1 or later with its libraries (Debian: " + debianPackage + ")";
   }

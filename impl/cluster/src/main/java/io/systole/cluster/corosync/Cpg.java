@@ -120,7 +120,6 @@ final class Cpg implements AutoCloseable {
     }
   }
 
-  /** Connects. The group is not joined yet. */
   static Cpg open(String group) throws CorosyncException {
     return new Cpg(group);
   }

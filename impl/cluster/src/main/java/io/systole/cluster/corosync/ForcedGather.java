@@ -11,12 +11,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Makes Corosync form a ring without waiting for its timeouts (ADR 51).
+ * Makes Corosync form a ring without waiting for its timeouts (ADR 51). A gather is the phase in
+ * which the nodes exchange join messages to form a ring.
  *
- * <p>This class writes {@code runtime.force_gather} twice. In a running ring, a write begins a
- * gather, the phase in which the nodes exchange join messages. During a gather, a write drops each
- * node whose join message is missing. So before the first write no gather may be running, and
- * before the second write all nodes that are not lost must have sent their join messages.
+ * <p>This class writes the key {@code runtime.force_gather} twice. The first write begins a gather,
+ * and is allowed only while no gather is running. The second write drops each node whose join
+ * message is missing. So it has to wait until all nodes that are not lost have sent their join
+ * messages.
  */
 final class ForcedGather {
   private static final Duration LIMIT = Duration.ofSeconds(1);
@@ -34,18 +35,18 @@ final class ForcedGather {
     this.settings = settings;
     this.statistics = statistics;
     this.sameRing = sameRing;
-    // Finish within half the token timeout. After a pause that long, Corosync discards join
-    // messages, although its statistics count them.
+    // Finish within half the token timeout. If Corosync was paused for that long, it discards join
+    // messages but still counts them in its statistics.
     this.deadlineNanos =
         System.nanoTime() + Math.min(LIMIT.toNanos(), nanos(settings, "token") / 2);
   }
 
   /**
-   * Makes one attempt, on the caller's thread and with separate connections to Corosync.
+   * Tries once to drop the lost nodes, on the caller's thread and with new Corosync connections.
    *
    * @param peers the other nodes of the ring, including the lost nodes
    * @param sameRing checks whether the ring of {@code peers} is still the current ring
-   * @throws CorosyncException if the attempt fails, so that Corosync waits for its timeouts
+   * @throws CorosyncException if the attempt fails. Corosync then waits for its usual timeouts
    */
   static void run(Set<NodeName> peers, Set<NodeName> lost, BooleanSupplier sameRing)
       throws CorosyncException {
@@ -69,7 +70,7 @@ final class ForcedGather {
     }
   }
 
-  /** Begins a gather, unless Corosync sends join messages, which shows that one is running. */
+  /** Begins a gather, unless join messages from Corosync show that a gather already runs. */
   private void begin() throws CorosyncException {
     long sent = statistics.joinsSent();
     long remainingNanos = nanos(settings, "join") * 3 / 2;
@@ -80,7 +81,7 @@ final class ForcedGather {
       }
       long before = System.nanoTime();
       pause();
-      // Count at most one poll interval: while the whole node is paused, Corosync can't send.
+      // Corosync can't send while this node is paused, so a pause counts as one poll interval.
       remainingNanos -= Math.min(POLL.toNanos(), System.nanoTime() - before);
     }
   }

@@ -11,10 +11,8 @@ public interface Hosts {
   /** Whether an address or a name stands for an interface of this machine. */
   boolean isOwn(String address);
 
-  /** The host name of a numeric address, by reverse lookup. */
   Optional<String> nameOf(String address);
 
-  /** The numeric IPv4 address of a name. */
   Optional<String> addressOf(String name);
 
   static Hosts system() {

@@ -75,7 +75,6 @@ final class JoinedGroup implements ClusterEngine.Group {
     return group;
   }
 
-  /** Completes when Corosync has admitted this process to the group. */
   CompletableFuture<Void> joined() {
     return joined;
   }
@@ -103,7 +102,7 @@ final class JoinedGroup implements ClusterEngine.Group {
     return cpg == null ? -1 : cpg.fd();
   }
 
-  /** The number of outgoing messages and frames that wait in this membership. */
+  /** The number of messages and frames that this process has queued for the group. */
   int held() {
     return outbox.size() + (runner == null ? 0 : runner.state().waiting().size());
   }
@@ -247,8 +246,8 @@ final class JoinedGroup implements ClusterEngine.Group {
   }
 
   /**
-   * Whether this process has joined the group. If another process of this node is still a member of
-   * a group that is not shared, it disconnects and returns false.
+   * Whether this process has joined the group. If the group is not shared and another process of
+   * this node is still a member, this method disconnects and returns false.
    */
   private boolean isIn(Cpg.News.Members news) {
     Optional<Cpg.Address> self =
@@ -314,7 +313,7 @@ final class JoinedGroup implements ClusterEngine.Group {
         step(new RingGroupEvent.Received(sender, RingMessageCodec.decode(word)));
       }
     } catch (IOException | Frames.MalformedException | RingMessageCodec.MalformedException e) {
-      // This can be normal: a process that has just joined may lack a message's first frames.
+      // This is normal if this process has joined after the first frames of the message.
       LOG.log(
           Level.FINE,
           e,

@@ -7,8 +7,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Memory that C reads or writes. It is used as a buffer: a segment's own accessors make the JVM
- * generate classes at each start of a daemon, and are slow until they are compiled.
+ * Memory that C code reads or writes. It is accessed as a {@code ByteBuffer}, because the accessors
+ * of {@code MemorySegment} generate classes at each start and are slow until compiled.
  */
 @SuppressWarnings("restricted") // it reads what the libraries hand over
 record NativeBuffer(long address, ByteBuffer bytes) {
@@ -36,7 +36,6 @@ record NativeBuffer(long address, ByteBuffer bytes) {
     return of(MemorySegment.ofAddress(address).reinterpret(size)).bytes;
   }
 
-  /** The string that C has written here. */
   String text() {
     int length = 0;
     while (length < bytes.limit() && bytes.get(length) != 0) {

@@ -48,7 +48,7 @@ record NodeEntry(Map<String, String> values, boolean clearsHighBit, Hosts hosts)
     return "ring" + link + "_addr";
   }
 
-  /** Without a {@code nodeid} Corosync takes the IPv4 address of link 0 as a number. */
+  /** The node's {@code nodeid}, or else the IPv4 address of link 0 read as a number. */
   long id() throws MalformedException {
     Optional<Long> id =
         values.containsKey("nodeid")

@@ -36,7 +36,7 @@ final class Poll implements AutoCloseable {
   }
 
   /**
-   * Waits until one of {@code fds} is readable or broken, a thread wakes this one, or time is over.
+   * Waits until one of {@code fds} is readable or broken, until a wake-up, or until the timeout.
    *
    * @param millis the timeout, or -1 for no timeout
    * @return for each of {@code fds}, whether it is readable or broken

@@ -38,8 +38,8 @@ final class Quorum implements AutoCloseable {
   private static final WordFunction VOTES_INFO = new WordFunction(VOTES, "votequorum_getinfo");
 
   /**
-   * The reports that the callback collects. It runs on the thread that dispatches, so all
-   * connections can share the same callback.
+   * The quorum reports that the callback has collected. The callback runs on the thread that
+   * dispatches, so all connections can share it.
    */
   private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
 
@@ -54,16 +54,12 @@ final class Quorum implements AutoCloseable {
   private final long votes;
   private final int fd;
 
-  /**
-   * The quorum state that Corosync reports for a ring.
-   *
-   * @param sequence the ring's sequence number
-   */
+  /** Corosync's report whether a ring has quorum. The first two fields identify the ring. */
   record News(int creator, long sequence, boolean quorate) {}
 
   /**
-   * Registers only the quorum callback. Each group gets the node list on its own connection, in
-   * order with its messages.
+   * Registers the callback for quorum, but none for the node list. Each group gets the node list on
+   * its own connection, in order with the group's messages.
    */
   private static NativeBuffer callbacks() {
     NativeBuffer model = NativeBuffer.of(Arena.global(), MODEL_BYTES);
@@ -115,7 +111,6 @@ final class Quorum implements AutoCloseable {
     }
   }
 
-  /** How many votes are needed to be quorate. */
   int votesNeeded() throws CorosyncException {
     return Math.max(1, info(INFO_QUORUM));
   }

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A reading of Corosync's statistics. Corosync does not show from which nodes it has received join
- * messages, but two readings can: if it handled only join messages between them, every node that
- * sent a packet has sent a join message.
+ * A reading of Corosync's statistics. Two readings reveal which nodes have sent join messages,
+ * which Corosync does not report. If only join messages were handled between the two readings, then
+ * every node that sent a packet has sent a join message.
  *
  * @param packets the number of packets received, by node and link
  * @param joinsSent the number of join messages sent; each also arrives at its sender
- * @param disturbances the number of other messages, and of state changes at which Corosync forgets
- *     the join messages
+ * @param disturbances the number of messages other than join messages, plus the number of state
+ *     changes at which Corosync forgets the join messages
  * @param rings the number of rings formed
  */
 public record TotemCounters(
@@ -23,7 +23,7 @@ public record TotemCounters(
     long joinsReceived,
     long disturbances,
     long rings) {
-  /** Join messages needed per node: one, plus one as the counters are not read atomically. */
+  /** Each node must send two join messages, because the counters are not read atomically. */
   public static final int JOINS_NEEDED = 2;
 
   /** The reasons for not ending a gather. */
@@ -47,7 +47,8 @@ public record TotemCounters(
     long sent = joinsSent - earlier.joinsSent;
     long arrived =
         packets.rowKeySet().stream().mapToLong(node -> packetsSince(earlier, node)).sum();
-    // A packet is counted before it is processed. All unprocessed ones may be from one node.
+    // Corosync counts a packet before processing it. Assume the worst case for each node: that all
+    // unprocessed packets are from this node.
     long waiting = Math.max(0, sent + arrived - (joinsReceived - earlier.joinsReceived));
     boolean complete =
         disturbances == earlier.disturbances
@@ -57,7 +58,7 @@ public record TotemCounters(
     return complete ? Optional.empty() : Optional.of(Obstacle.JOIN_MISSING);
   }
 
-  /** Counts a node's new packets on its busiest link, since each active link carries a copy. */
+  /** Counts a node's new packets on its busiest link: a packet is sent on every active link. */
   private long packetsSince(TotemCounters earlier, NodeName node) {
     return packets.row(node).entrySet().stream()
         .mapToLong(link ->

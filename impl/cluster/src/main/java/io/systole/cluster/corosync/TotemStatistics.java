@@ -26,7 +26,7 @@ record TotemStatistics(Cmap statistics, Map<Integer, NodeName> peers) {
           "commit_entered",
           "gather_entered");
 
-  /** Reads all counters. Disturbances come last, so that one during the reading is counted. */
+  /** Reads all counters. It reads the disturbances last, to include any during this call. */
   TotemCounters read() throws CorosyncException {
     ImmutableTable<NodeName, Integer, Long> packets = packets();
     long sent = joinsSent();

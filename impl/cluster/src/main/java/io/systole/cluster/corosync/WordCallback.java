@@ -28,7 +28,7 @@ final class WordCallback {
     this.receiver = receiver;
   }
 
-  /** {@code struct cpg_ring_id} and {@code struct quorum_ring_id}. */
+  /** The id of a ring in C: {@code struct cpg_ring_id} or {@code struct quorum_ring_id}. */
   record RingId(int creator, long sequence) {}
 
   /** The arguments of one call, to be read in order. Values past the last argument are garbage. */

@@ -4,7 +4,7 @@ import io.systole.posix.Library;
 import io.systole.posix.NativeIntCall;
 import java.lang.foreign.MemorySegment;
 
-/** A C function whose signature allows a call through {@link NativeIntCall}. */
+/** A C function that takes numbers or pointers, and is called by {@link NativeIntCall}. */
 record WordFunction(String name, MemorySegment address) {
   WordFunction(Library library, String name) {
     this(name, library.address(name));

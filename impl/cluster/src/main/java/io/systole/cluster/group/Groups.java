@@ -63,7 +63,6 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
   /** The limit of group views within one node view. */
   public static final int MAX_CHANGES_A_VIEW = 1_000_000;
 
-  /** How many groups a node may be in. */
   public static final int MAX_GROUPS = 64;
 
   /** How many outgoing messages may wait until all nodes of a new view have announced. */
@@ -85,7 +84,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     };
   }
 
-  /** Spec: Messaging!NodesChanged. */
+  /** Enters a new node view, and sends this node's announcement. Spec: Messaging!NodesChanged. */
   private static Step<GroupsState, GroupsEffect> nodesChanged(GroupsState state, NodeView view) {
     if (!view.nodes().contains(state.self())) {
       return Step.refuse(state, GroupsRefusal.NOT_OUR_VIEW);
@@ -102,8 +101,8 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
   }
 
   /**
-   * The waiting payload messages to send in a new view. Waiting joins and leaves are dropped,
-   * because this node's announcement lists its groups.
+   * The queued messages that are still to be sent in a new view. Queued joins and leaves are
+   * dropped, because this node's announcement lists its groups.
    */
   private static ImmutableList<GroupMessage> stillSent(GroupsState state) {
     return state.waiting().stream()
@@ -113,7 +112,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** Spec: Messaging!Received. */
+  /** Handles a message that belongs to the current node view. Spec: Messaging!Received. */
   private static Step<GroupsState, GroupsEffect> received(
       GroupsState state, NodeName sender, NodeMessage message) {
     NodeView view = present(state.phase());
@@ -208,7 +207,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
         : Step.to(state);
   }
 
-  /** Spec: Messaging!JoinRequested. */
+  /** Sends the join of this node's process to all nodes. Spec: Messaging!JoinRequested. */
   private static Step<GroupsState, GroupsEffect> joinRequested(GroupsState state, String group) {
     if (state.local().containsKey(group)) {
       return Step.refuse(state, GroupsRefusal.ALREADY_JOINED);
@@ -221,7 +220,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     return send(after, new Joined(group, serial));
   }
 
-  /** Spec: Messaging!LeaveRequested. */
+  /** Sends the leave of this node's process to all nodes. Spec: Messaging!LeaveRequested. */
   private static Step<GroupsState, GroupsEffect> leaveRequested(GroupsState state, String group) {
     Long serial = state.local().get(group);
     if (serial == null) {
@@ -231,7 +230,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     return send(after, new Left(group, serial));
   }
 
-  /** Spec: Messaging!SendRequested. */
+  /** Sends a process's message, or queues it until a view. Spec: Messaging!SendRequested. */
   private static Step<GroupsState, GroupsEffect> sendRequested(
       GroupsState state, String group, Element payload) {
     Long serial = state.local().get(group);
@@ -271,7 +270,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     };
   }
 
-  /** Spec: Messaging!TransferOverdue. */
+  /** Sends this node's announcement again. Spec: Messaging!TransferOverdue. */
   private static Step<GroupsState, GroupsEffect> transferOverdue(GroupsState state) {
     if (!(state.phase() instanceof Transferring transferring)) {
       return Step.refuse(state, GroupsRefusal.NOT_TRANSFERRING);
@@ -280,7 +279,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     return Step.to(state, new Multicast(new NodeMessage(view, state.announcement())));
   }
 
-  /** Spec: Messaging!EngineLost. */
+  /** Disconnects this node's processes from all groups. Spec: Messaging!EngineLost. */
   private static Step<GroupsState, GroupsEffect> engineLost(GroupsState state, String reason) {
     ImmutableList<GroupsEffect> told =
         state.local().keySet().stream()

@@ -39,17 +39,13 @@ public record GroupsState(
     /** No view has been reported yet. */
     record Starting() implements Phase {}
 
-    /**
-     * The nodes of a new view exchange their group memberships.
-     *
-     * @param announced the announcements received so far
-     */
+    /** The nodes of a new view exchange their announcements; {@code announced} have arrived. */
     record Transferring(
         NodeView view, ImmutableSortedMap<NodeName, GroupMessage.Announced> announced)
         implements Phase {}
 
     /**
-     * All nodes of the view know the same group members.
+     * The state transfer is done: all nodes of the view know the same group members.
      *
      * @param changes the number of group views in this node view so far, starting at 1
      */

@@ -1,8 +1,8 @@
 package io.systole.cluster.group;
 
 /**
- * A node's quorum settings. The nodes of a view exchange them and then all use the same rule, even
- * if their configurations differ.
+ * A node's quorum settings. The nodes of a view exchange and merge their settings, so that all use
+ * the same quorum rule even if their configurations differ.
  *
  * @param votes the greatest number of votes that the node has seen
  * @param twoNode whether either of two nodes may act alone
@@ -10,19 +10,18 @@ package io.systole.cluster.group;
  */
 public record QuorumClaim(int votes, boolean twoNode, boolean released) {
 
-  /** Merges two nodes' settings: the stricter quorum rule, and {@code released} if one is. */
+  /** Merges two nodes' settings. The stricter rule counts; one released node releases both. */
   QuorumClaim and(QuorumClaim other) {
     return new QuorumClaim(
         Math.max(votes, other.votes), twoNode && other.twoNode, released || other.released);
   }
 
-  /** Returns these settings after a view of {@code nodes} nodes, which may raise the votes. */
+  /** Adapts these settings to a view of {@code nodes} nodes: each node there has a vote. */
   QuorumClaim seeing(int nodes) {
     int all = Math.max(votes, nodes);
     return new QuorumClaim(all, twoNode && all == 2, released || nodes >= all);
   }
 
-  /** The number of nodes that a quorum needs. */
   public int quorum() {
     return twoNode ? 1 : votes / 2 + 1;
   }

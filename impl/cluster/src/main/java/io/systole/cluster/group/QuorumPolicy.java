@@ -25,7 +25,6 @@ public record QuorumPolicy(int expectedVotes, boolean twoNode, boolean waitForAl
     }
   }
 
-  /** A majority of {@code expectedVotes} is quorate. */
   public static QuorumPolicy majority(int expectedVotes) {
     return new QuorumPolicy(expectedVotes, false, false);
   }

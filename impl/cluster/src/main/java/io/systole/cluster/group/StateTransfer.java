@@ -101,7 +101,7 @@ final class StateTransfer {
     effects.add(new TellView(group, new View(id, nodes, stayed, quorum.quorum(), quorate)));
   }
 
-  /** The nodes that did not leave and return: they are new, or have the same value as before. */
+  /** The nodes that are new, or whose incarnation or membership is unchanged. */
   private static <V> ImmutableSortedSet<NodeName> kept(
       Set<NodeName> names,
       ImmutableSortedMap<NodeName, V> before,

@@ -136,7 +136,7 @@ final class Channel {
     return address;
   }
 
-  /** Records that this node was admitted to a view, so that {@code connect} can return. */
+  /** Unblocks {@code connect}, which waits until this node is admitted to a view. */
   void entered() {
     entered.countDown();
   }
@@ -163,7 +163,6 @@ final class Channel {
     outbox.hold(messages);
   }
 
-  /** Blocks while too many messages are queued for sending. */
   void awaitRoom() {
     outbox.awaitRoom();
   }

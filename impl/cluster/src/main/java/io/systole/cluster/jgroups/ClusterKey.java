@@ -35,11 +35,6 @@ public final class ClusterKey {
     this.file = file;
   }
 
-  /**
-   * Creates a key from bytes.
-   *
-   * @throws EngineException if the secret is too short
-   */
   public static ClusterKey of(byte[] secret) throws EngineException {
     if (secret.length < MIN_BYTES) {
       throw new EngineException(
@@ -59,7 +54,7 @@ public final class ClusterKey {
    * @throws EngineException if the file is missing, or users beyond its owner and group can read it
    */
   public static ClusterKey read(Path file) throws EngineException {
-    // Read FILE last, so that a rotation that renames FILE.next to FILE can't hide that key.
+    // Read FILE last, so that the new key is found even if FILE.next is just renamed to FILE.
     ImmutableList.Builder<ClusterKey> others = ImmutableList.builder();
     for (String suffix : ImmutableList.of(".next", ".previous")) {
       Path other = Path.of(file + suffix);

@@ -180,7 +180,7 @@ public final class EncryptionLayer extends Protocol {
     }
   }
 
-  /** Whether the plain and the decrypted message agree on the sender, and on multicast or not. */
+  /** Whether the unencrypted and the decrypted headers agree on the sender and on multicast. */
   private static boolean sameWay(Message outer, Message inner) {
     Address source = inner.getSrc();
     return source != null

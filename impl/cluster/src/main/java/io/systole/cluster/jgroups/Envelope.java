@@ -27,7 +27,6 @@ final class Envelope {
     this.payload = payload;
   }
 
-  /** A message for the sequencer of {@code view}. */
   static Envelope toOrder(ViewId view, NodeName sender, byte[] payload) {
     return new Envelope(false, view, sender, payload);
   }
@@ -67,11 +66,7 @@ final class Envelope {
     return bytes.toByteArray();
   }
 
-  /**
-   * Reads an envelope.
-   *
-   * @throws IOException if the bytes are not a valid envelope
-   */
+  /** Parses an envelope, and throws {@code IOException} if the bytes are not a valid envelope. */
   static Envelope read(byte[] bytes, int offset, int length) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes, offset, length));
     int kind = in.readByte();

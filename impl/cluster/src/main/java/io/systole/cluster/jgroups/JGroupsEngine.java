@@ -51,8 +51,8 @@ public final class JGroupsEngine implements ClusterEngine {
   private final ConcurrentSkipListMap<String, JGroupsGroup> owners = new ConcurrentSkipListMap<>();
 
   /**
-   * The membership that receives each group's events. Only the loop thread changes it, so that a
-   * new membership does not receive the queued events of the previous one.
+   * The membership that receives each group's events. Only the loop thread changes this map, so
+   * that a new membership does not receive events that were queued for its predecessor.
    */
   private final TreeMap<String, JGroupsGroup> heard = new TreeMap<>();
 
@@ -141,7 +141,7 @@ public final class JGroupsEngine implements ClusterEngine {
     }
   }
 
-  /** For tests that inject faults into the channel. */
+  /** Returns the channel, for tests that inject faults into it. */
   Channel channel() {
     return channel;
   }

@@ -25,7 +25,7 @@ public record JGroupsOptions(
     ImmutableSortedMap<NodeName, InetSocketAddress> members,
     Duration silence) {
 
-  /** Long enough for a pause of a busy machine, short enough for a failover. */
+  /** The default silence timeout. It outlasts a busy machine's pause, yet keeps failover fast. */
   public static final Duration DEFAULT_SILENCE = Duration.ofSeconds(3);
 
   public JGroupsOptions {

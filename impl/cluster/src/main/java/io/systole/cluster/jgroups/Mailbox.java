@@ -23,7 +23,6 @@ final class Mailbox {
   private final Semaphore room = new Semaphore(MAX_MESSAGES);
   private volatile @Nullable Thread reader;
 
-  /** Registers the thread that calls {@link #next}. */
   void readBy(Thread thread) {
     reader = thread;
   }

@@ -72,7 +72,7 @@ final class MessageCipher {
     throw failure;
   }
 
-  /** Returns a new cipher if the key files have changed. It caches no session of a dropped key. */
+  /** Returns a new cipher, without cached session keys, if the key files have changed. */
   Optional<MessageCipher> renewed() throws EngineException, GeneralSecurityException {
     Optional<ClusterKey> changed = key.changed();
     return changed.isEmpty()

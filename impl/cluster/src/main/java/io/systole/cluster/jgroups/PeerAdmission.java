@@ -70,14 +70,14 @@ final class PeerAdmission implements EncryptionLayer.Listener {
     return options.members().containsValue(address);
   }
 
-  /** Admits all members of the new view, even unlisted ones, so that the view stays stable. */
+  /** Admits all members of a new view, even unconfigured ones, so that the view is stable. */
   void entered(View view) {
     present = Set.copyOf(view.getMembers());
   }
 
   /**
-   * Admits nodes of another protocol version too, since their names can't be read. {@link
-   * ViewMembers} leaves them out later.
+   * Also admits a node of another protocol version, because its name can't be read from its
+   * address. {@link ViewMembers} leaves such a node out later.
    */
   @Override
   public boolean admits(Address source) {

@@ -30,9 +30,9 @@ final class Sequencing {
   private static final Logger LOG = Logger.getLogger(Sequencing.class.getName());
 
   /**
-   * The most messages buffered for a view that this node has not entered yet. Only announcements
-   * arrive that early (one per node, plus repeats): other messages wait for this node's
-   * announcement.
+   * The most messages buffered for a view that this node has not entered yet. Only the
+   * announcements of other nodes arrive that early (one per node, plus repeats), because nodes send
+   * nothing else until this node has announced itself too.
    */
   private static final int MAX_EARLY = 4096;
 
@@ -48,7 +48,7 @@ final class Sequencing {
 
     void delivered(NodeName sender, NodeMessage message);
 
-    /** This node is not admitted to the cluster yet. */
+    /** Reports why this node is not admitted to the cluster yet. */
     void waits(String reason);
 
     /** This node was admitted before, but the new view excludes it. */

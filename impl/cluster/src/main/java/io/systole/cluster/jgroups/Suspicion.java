@@ -17,8 +17,8 @@ import org.jgroups.View;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
 
 /**
- * A node's report that a peer has lost its power. It goes directly to all nodes, because the
- * sequencer may be that peer. JGroups then probes the peer, and keeps it if it answers.
+ * A node's report that a peer has lost its power. The report bypasses the sequencer, which may be
+ * that peer. JGroups then probes the peer, and keeps it in the view if it answers.
  *
  * @param view the group view in which the report is valid
  */
@@ -46,7 +46,7 @@ record Suspicion(ViewId view, NodeName suspect) {
     }
   }
 
-  /** Has JGroups verify the suspect like any suspected member, unless {@code view} is over. */
+  /** Has JGroups check whether the suspect still answers, if {@code view} is still current. */
   void raise(JChannel channel) {
     View present = channel.getView();
     if (present == null) {

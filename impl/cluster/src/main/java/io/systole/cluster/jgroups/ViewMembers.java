@@ -35,7 +35,7 @@ final class ViewMembers {
   private final Map<Address, NodeName> names = new HashMap<>();
   private final Map<Address, String> strangers = new LinkedHashMap<>();
 
-  /** A member of the JGroups view. It is admitted if it and the other nodes list each other. */
+  /** A node that is admitted if it and the admitted nodes have each other in their lists. */
   private record Candidate(
       NodeName name, Address address, int checksum, Optional<Set<Integer>> members) {
 

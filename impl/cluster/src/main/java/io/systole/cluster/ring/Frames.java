@@ -27,7 +27,6 @@ public final class Frames {
   private byte @Nullable [] begun;
   private int filled;
 
-  /** Creates the reassembler for one sender's messages of up to {@code maxMessage} bytes. */
   public Frames(int maxMessage) {
     this.maxMessage = maxMessage;
   }

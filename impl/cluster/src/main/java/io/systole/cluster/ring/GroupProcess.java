@@ -3,11 +3,7 @@ package io.systole.cluster.ring;
 import io.systole.kernel.NodeName;
 import java.util.Comparator;
 
-/**
- * A process that is in a group.
- *
- * @param pid the process id on its own node
- */
+/** A process that is in a group. {@code pid} is its process id on its own node. */
 public record GroupProcess(NodeName node, long pid) implements Comparable<GroupProcess> {
 
   private static final Comparator<GroupProcess> ORDER =

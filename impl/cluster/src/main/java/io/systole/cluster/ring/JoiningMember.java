@@ -82,7 +82,7 @@ final class JoiningMember {
     };
   }
 
-  /** Requests the group's state. Buffered events are dropped, as the answer will cover them. */
+  /** Requests the group's state. Drops the buffered events, as that state will include them. */
   private static Step<RingGroupState, RingGroupEffect> ask(RingGroupState state, Asking asking) {
     RingGroupState next =
         state
@@ -192,7 +192,10 @@ final class JoiningMember {
     return state.draft().standing(new Asking(asking.heard(), since, asking.asking())).build();
   }
 
-  /** Whether no member has the group's state, and this process sorts first and must create it. */
+  /**
+   * Whether this process must create the group's state. That is the case if all members are asking
+   * for the state, and this process sorts first among them.
+   */
   private static boolean mustFind(RingGroupState state, Asking asking) {
     ImmutableSortedSet<GroupProcess> members = members(state, asking);
     return asking.heard()
@@ -200,7 +203,7 @@ final class JoiningMember {
         && members.first().equals(state.self());
   }
 
-  /** The members as of the last event. */
+  /** The group's members after the buffered events. */
   private static ImmutableSortedSet<GroupProcess> members(RingGroupState state, Asking asking) {
     return asking.since().stream()
         .filter(MembersChanged.class::isInstance)

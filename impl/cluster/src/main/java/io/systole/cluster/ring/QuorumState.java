@@ -8,7 +8,7 @@ package io.systole.cluster.ring;
  */
 public record QuorumState(boolean quorate, int quorum) {
 
-  /** Merges two reports of one ring: quorate only if both are, and with the greater quorum. */
+  /** Merges two nodes' reports: quorate only if both are, and the larger quorum size counts. */
   QuorumState and(QuorumState other) {
     return new QuorumState(quorate && other.quorate, Math.max(quorum, other.quorum));
   }

@@ -38,7 +38,7 @@ import io.systole.xml.Element;
  */
 public final class RingGroup implements Machine<RingGroupState, RingGroupEvent, RingGroupEffect> {
 
-  /** How many messages may wait for a view. */
+  /** How many outgoing messages may be queued until the current ring has a view. */
   public static final int MAX_WAITING = 10_000;
 
   @Override

@@ -12,8 +12,8 @@ import java.util.Optional;
  * The state of a group in one process.
  *
  * @param self this process
- * @param base the start of the view count if this process finds the group empty
- * @param nonce the number of the latest request for the group's state; it only grows
+ * @param base the number from which views are counted if this process finds the group empty
+ * @param nonce the number of the latest request for the group's shared state; it only grows
  * @param standing whether this process has the group's shared state
  * @param ring the current ring
  * @param turning whether the ring is changing, and the new ring is not reported yet
@@ -38,7 +38,7 @@ public record RingGroupState(
     Optional<View> told,
     ImmutableList<Element> waiting) {
 
-  /** The limit of the random start of the view count: half of a ring's view numbers. */
+  /** The upper limit of the random {@code base}: half of a ring's view numbers. */
   public static final long BASES = RingViews.VIEWS_A_RING / 2;
 
   /** How far this process is in obtaining the state that the group's members share. */
@@ -48,10 +48,10 @@ public record RingGroupState(
     record Outside() implements Standing {}
 
     /**
-     * The process has asked the other members for the group's state.
+     * This process has asked the other members for the group's state.
      *
-     * @param heard whether it has received its own request; from then on it buffers events
-     * @param since the buffered events, which it replays after the answer
+     * @param heard whether the request has been delivered back to this process
+     * @param since the events since that delivery, which are replayed when the state arrives
      * @param asking the other processes that have asked and were not answered
      */
     record Asking(
@@ -65,8 +65,8 @@ public record RingGroupState(
   /**
    * The state before the engine admits the process to the group.
    *
-   * @param base a random number below {@link #BASES}, so that the view numbers differ from those of
-   *     a former process of the group in the same ring
+   * @param base a random number below {@link #BASES}. It keeps this process from reusing the view
+   *     numbers of earlier members in the same ring
    * @param nonce a request number that no former process with this id has used
    */
   public static RingGroupState initial(GroupProcess self, long base, long nonce) {
@@ -85,7 +85,7 @@ public record RingGroupState(
         ImmutableList.of());
   }
 
-  /** Whether a view of the current ring was reported, so that new messages belong to it. */
+  /** Whether the listener has received a view of the current ring, so messages can be sent. */
   public boolean isInView() {
     return !turning
         && told.isPresent()

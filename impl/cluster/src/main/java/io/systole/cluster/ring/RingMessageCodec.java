@@ -21,7 +21,6 @@ import java.util.TreeSet;
 /** Encodes the messages of a group as XML in UTF-8. */
 public final class RingMessageCodec {
 
-  /** An upper bound for the number of processes in a group. */
   private static final int MAX_MEMBERS = 128;
 
   /** A message from another process is invalid. The text is meant for the administrator. */

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 /** Builds and numbers the views of a group in a ring. */
 final class RingViews {
 
-  /** How many view numbers each ring has. Its count may start at {@link RingGroupState#base}. */
+  /** The view numbers per ring. A group may start counting at {@link RingGroupState#base}. */
   static final long VIEWS_A_RING = 1L << 38;
 
   private static final long RINGS_PER_ERA = Long.MAX_VALUE / VIEWS_A_RING + 1;
@@ -34,7 +34,7 @@ final class RingViews {
         nodes.add(member.node());
       }
     }
-    // An arbiter's votes can make a ring quorate that has fewer nodes than the quorum.
+    // With a quorum device's votes, a ring can be quorate with fewer nodes than the quorum.
     int needed =
         quorum.quorate() ? Math.min(quorum.quorum(), ring.nodes().size()) : quorum.quorum();
     return new View(id(ring.id(), change), ring.nodes(), nodes.build(), needed, quorum.quorate());

@@ -44,7 +44,7 @@ final class SyncedMember {
     };
   }
 
-  /** Sends this node's quorum state to the group, unless it was already sent in this ring. */
+  /** Sends this node's quorum state to the group, unless this ring has that state already. */
   static Step<RingGroupState, RingGroupEffect> claim(RingGroupState state) {
     Optional<QuorumState> news =
         state
@@ -59,7 +59,7 @@ final class SyncedMember {
         state.draft().claimed(news).build(), new Multicast(new Claim(state.ringId(), news.get())));
   }
 
-  /** Enters a new ring, in which all processes start the shared state afresh. */
+  /** Enters a new ring. All processes reset the view count and the quorum claims. */
   static Step<RingGroupState, RingGroupEffect> enter(RingGroupState state, Ring ring) {
     return claim(
         state
@@ -117,7 +117,7 @@ final class SyncedMember {
   private static Step<RingGroupState, RingGroupEffect> ringChanged(
       RingGroupState state, Knowledge knowledge, Ring ring) {
     if (state.ring().isEmpty()) {
-      // No new ring: the engine reports the current one for the first time. Keep the state.
+      // The engine's first report names the ring that already existed, so keep the shared state.
       return claim(state.draft().ring(ring).settled(knowledge).build());
     }
     if (ring.equals(state.ring().get())) {
@@ -159,7 +159,7 @@ final class SyncedMember {
     if (sender.equals(state.self())) {
       return Step.refuse(state, RingGroupRefusal.NOT_FOR_US);
     }
-    // A member that asks again has missed messages, so report it as leaving and joining.
+    // A member that asks for the state again has missed messages: let it leave and rejoin.
     Step<RingGroupState, RingGroupEffect> gone = present(state, knowledge, sender, false);
     Step<RingGroupState, RingGroupEffect> back =
         present(gone.state(), known(gone.state()), sender, true);
@@ -225,8 +225,8 @@ final class SyncedMember {
   }
 
   /**
-   * Reports a view and sends the messages that waited for it. If nodes left and returned, it first
-   * reports a view without those nodes.
+   * Reports a view to the listener, and sends the queued messages. If nodes left and returned, an
+   * extra view without those nodes is reported first.
    */
   private static RingGroupState told(
       RingGroupState state, View view, ImmutableList.Builder<RingGroupEffect> effects) {

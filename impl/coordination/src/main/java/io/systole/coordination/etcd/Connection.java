@@ -38,7 +38,7 @@ final class Connection {
     await(this);
   }
 
-  /** Records the authenticated user. On a port without logins, the name is empty. */
+  /** Records the authenticated user. {@code name} is empty if the port requires no login. */
   void admit(String name) {
     if (user.isEmpty()) {
       long bytes = held;
@@ -64,7 +64,10 @@ final class Connection {
     }
   }
 
-  /** Charges bytes to the budget, or refunds them. This may close any connection, even this one. */
+  /**
+   * Charges bytes to the port's memory budget, or refunds them if negative. If the budget is
+   * exceeded, this connection or another one is closed.
+   */
   void charge(long bytes) {
     if (!closed && bytes != 0) {
       held += bytes;
@@ -91,7 +94,7 @@ final class Connection {
     }
   }
 
-  /** The identity of a call on this connection. */
+  /** Describes the sender of a call on this connection. */
   Caller caller(String token, boolean needsLeader) {
     boolean local =
         channel.remoteAddress() instanceof InetSocketAddress address
@@ -119,7 +122,7 @@ final class Connection {
     return now - activeNanos;
   }
 
-  /** How long the port has been waiting for this client. */
+  /** The age of the oldest wait for this client to log in, send or read; 0 if there is none. */
   long stalledNanos(long now) {
     return waits.isEmpty() ? 0 : now - waits.firstEntry().getValue();
   }

@@ -22,7 +22,7 @@ final class ConnectionLimiter {
 
   private static final Logger LOG = Logger.getLogger(ConnectionLimiter.class.getName());
 
-  /** The stall timeout of a connection that holds much memory while other answers need it. */
+  /** The shorter timeout for a stalled client that holds memory for which other answers wait. */
   private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
 
   private static final Duration LOG_PAUSE = Duration.ofMinutes(1);
@@ -36,7 +36,7 @@ final class ConnectionLimiter {
   private boolean waking;
   private long loggedNanos = System.nanoTime() - LOG_PAUSE.toNanos();
 
-  /** The figures for the metrics. */
+  /** The open connections, their charged bytes, and the connections dropped so far. */
   record Usage(int connections, long bytes, long dropped) {}
 
   ConnectionLimiter(PortLimits limits) {
@@ -80,14 +80,14 @@ final class ConnectionLimiter {
   }
 
   /**
-   * Whether the memory budget has room to encode a large answer now. Without this check, one change
-   * that goes to many watchers could overrun the budget.
+   * Whether the memory budget has room to encode a large answer now. Otherwise the answer must
+   * wait, since one change that is sent to many watchers could overrun the budget.
    */
   boolean hasRoom() {
     return bytes < limits.bytes() / 2;
   }
 
-  /** Queues an answer that waits for memory to encode a large part. The newest runs first. */
+  /** Queues an answer until there is memory to encode it. The newest answer resumes first. */
   void queue(Runnable turn) {
     waiting.add(turn);
   }
@@ -143,7 +143,10 @@ final class ConnectionLimiter {
         Comparator.comparingLong(own -> own.stream().mapToLong(measure).sum()));
   }
 
-  /** The connection with the most bytes times stall time. Healthy clients stall only briefly. */
+  /**
+   * The connection with the greatest product of charged bytes and seconds stalled. Healthy clients
+   * stall only briefly.
+   */
   private static Connection costliest(List<Connection> candidates) {
     long now = System.nanoTime();
     return Collections.max(

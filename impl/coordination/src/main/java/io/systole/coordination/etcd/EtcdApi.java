@@ -49,18 +49,14 @@ public final class EtcdApi {
   private final Map<String, EtcdMethod> byPath = new HashMap<>();
 
   /**
-   * The configuration values that clients can ask for.
+   * The settings that etcd's maintenance methods report to clients.
    *
    * @param urls the client URL of each node that is present, by node name
    * @param maxBytes the size limit of the store
    */
   public record Site(Supplier<ImmutableMap<String, String>> urls, long maxBytes) {}
 
-  /**
-   * Creates the interface for a store.
-   *
-   * @param loop the executor of the server's thread
-   */
+  /** Creates the interface for a store. {@code loop} runs tasks on the server's thread. */
   public EtcdApi(StoreCalls unrestricted, Executor loop, Site site, Optional<Logins> logins) {
     this.unrestricted = unrestricted;
     this.loop = loop;
@@ -91,7 +87,10 @@ public final class EtcdApi {
     return probes;
   }
 
-  /** Authenticates a client that needs no token. Call it on the port's thread. */
+  /**
+   * Logs a client in at once, if it has a user's certificate or the port requires no login. Call it
+   * on the port's thread.
+   */
   void greet(Connection connection) {
     logins
         .map(users -> users.byCertificate(connection.caller("", false)))

@@ -17,7 +17,7 @@ final class HealthEndpoints {
   private final EtcdApi.Site site;
   private final WatchHub hub;
 
-  /** The test read that concurrent health checks share, so they can't fill the read queue. */
+  /** The pending read of the store. Health checks share it, so they can't fill the read queue. */
   private CompletableFuture<Boolean> read = CompletableFuture.completedFuture(false);
 
   /** An HTTP answer. Its status is 200 if it is {@code good}, and otherwise 503. */

@@ -24,7 +24,7 @@ import java.util.Optional;
 
 /**
  * Serves one HTTP/1.1 connection of the JSON gateway. A client must wait for each answer before its
- * next request. The head of a request decides whether its body is kept.
+ * next request. A request is checked by its headers, before its body is buffered.
  */
 final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
   private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
@@ -34,7 +34,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
   private final RequestBuffer body;
   private Optional<Exchange> exchange = Optional.empty();
 
-  /** The call whose body is being read. */
+  /** The call whose HTTP request body is arriving. */
   private Optional<OpenCall> reading = Optional.empty();
 
   private record Exchange(JsonResponses answer, ResponseWriter out) {
@@ -50,7 +50,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     this.body = new RequestBuffer(connection);
   }
 
-  /** The handler before the HTTP decoder. It starts a request's timeout at its first byte. */
+  /** A handler to put before the HTTP decoder. It starts the timeout at a request's first byte. */
   ChannelHandler clock() {
     return new ChannelInboundHandlerAdapter() {
       @Override
@@ -152,7 +152,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     return 2 * call.method().maxBytes();
   }
 
-  /** Answers with an error. The remaining body is read and dropped, so that the answer arrives. */
+  /** Sends an error. The rest of the request is read and dropped, so the client gets the error. */
   private void refuse(StoreError error) {
     reading = Optional.empty();
     body.clear();

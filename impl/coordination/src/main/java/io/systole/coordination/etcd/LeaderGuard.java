@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Ends the calls that have the header {@code hasleader} while this replica does not serve. Their
- * clients then turn to another node. Only the server's thread may use this class.
+ * While this replica does not serve, ends the calls that have the header {@code hasleader}, so that
+ * their clients turn to another node. Only the server's thread may use this class.
  */
 final class LeaderGuard {
   /**
@@ -21,8 +21,8 @@ final class LeaderGuard {
   private static final Duration WITHOUT_QUORUM = Duration.ofSeconds(3);
 
   /**
-   * How long calls stay open while the node has quorum but does not serve. It outlasts a fencing in
-   * a two-node cluster, so that Kubernetes need not list all keys again.
+   * How long calls stay open while the node has quorum but does not serve. This is longer than a
+   * fencing in a two-node cluster, so that Kubernetes need not list all keys again afterwards.
    */
   private static final Duration WITH_QUORUM = Duration.ofSeconds(25);
 

@@ -25,9 +25,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One client's wait for a lock or for the lead in an election. The queue consists of the keys below
- * {@code NAME/} in the order of their creation, as for {@code etcdctl lock} and {@code systole
- * lock}. Only the server's thread may use this class.
+ * One client's wait for a lock or for the lead in an election. Each waiter writes a key below
+ * {@code NAME/}, and the oldest key wins, as with {@code etcdctl lock} and {@code systole lock}.
+ * Only the server's thread may use this class.
  */
 final class LockWaiter {
   private static final CallStatus EXPIRED = new CallStatus(2, "mutex: session is expired");
@@ -44,8 +44,8 @@ final class LockWaiter {
   private long writtenAt;
 
   /**
-   * Whether a cancelled wait deletes the client's key. False if an earlier call created the key,
-   * and may hold the lock with it.
+   * Whether cancelling this wait deletes the client's key. False if an earlier call created the
+   * key, because that call may hold the lock.
    */
   private boolean removable;
 
@@ -77,7 +77,6 @@ final class LockWaiter {
     return KeyRange.prefix(name.concat(ByteString.copyFromUtf8("/")));
   }
 
-  /** The request for the first key of a queue. */
   static RangeRequest.Builder first(ByteString name) {
     return RangeRequest.newBuilder()
         .setKey(queue(name).from())
@@ -120,7 +119,7 @@ final class LockWaiter {
         });
   }
 
-  /** Checks whether the client is first. If not, it watches its own key and the preceding key. */
+  /** Grants the lock if the client's key is first, or else watches that key and its predecessor. */
   private void look() {
     if (turn.isDone()) {
       return;

@@ -44,7 +44,7 @@ public final class Logins {
   private final InstantSource clock;
   private final LoadingCache<String, Optional<HashFunction>> signers;
 
-  /** Each user's last correct password, hashed with a random key that only this object has. */
+  /** A keyed hash of each user's last correct password. The key is random and never stored. */
   private final Map<String, HashCode> accepted = new ConcurrentHashMap<>();
 
   private final HashFunction disguise =
@@ -53,7 +53,7 @@ public final class Logins {
   /** Checks passwords on one thread, because the check is slow by design. */
   private final Worker checker = new Worker("logins", MAX_WAITING);
 
-  /** A second checker for passwords that were correct before, so guessers cannot delay them. */
+  /** A separate thread for passwords that were correct before, so attackers can't delay them. */
   private final Worker rechecker = new Worker("repeated-logins", MAX_WAITING_AGAIN);
 
   public interface Accounts {
@@ -69,7 +69,8 @@ public final class Logins {
    *
    * @param prefix the prefix of the keys that the user may use
    * @param byCertificate whether the user logs in by certificate, and not by password
-   * @param timedLeases whether the user's leases outlast the fencing of their node
+   * @param timedLeases whether the user's leases end only by time, and not when their node is
+   *     fenced
    */
   public record User(String prefix, boolean byCertificate, boolean timedLeases) {}
 
@@ -105,7 +106,7 @@ public final class Logins {
     return caller.certifiedName().filter(name -> logsIn(name, true));
   }
 
-  /** Restricts the calls to a user's rights. A user who may use all keys may use all leases. */
+  /** Limits {@code calls} to a user's keys and leases. A user without a prefix may use all. */
   StoreCalls restrict(StoreCalls calls, String name) {
     User user = Objects.requireNonNull(users.get(name));
     return new StoreCalls(

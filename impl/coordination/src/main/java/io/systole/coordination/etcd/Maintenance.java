@@ -35,7 +35,10 @@ final class Maintenance {
   private static final String SERVICE = "etcdserverpb.Maintenance/";
   private static final int MAX_WAITING_HASHES = 8;
 
-  /** NOSPACE is raised when under 1/16 of the store is free and the largest request can't fit. */
+  /**
+   * The alarm NOSPACE is raised if less than 1/16 of the store is free, and a request of the
+   * greatest size does not fit.
+   */
   private static final int FREE_SHARE = 16;
 
   private final EtcdApi.Site site;

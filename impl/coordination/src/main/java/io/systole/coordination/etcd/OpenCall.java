@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 /** Passes the requests of one call from the port's thread to the server's thread. */
 final class OpenCall {
   /**
-   * Smaller requests are not charged to the memory budget. The fixed charge per call and the
-   * server's mailbox cover them.
+   * Requests up to this size are not charged to the memory budget. They are covered by the fixed
+   * charge per call, and by the server's mailbox.
    */
   private static final int UNCHARGED_BYTES = 1024;
 
@@ -20,7 +20,7 @@ final class OpenCall {
   private final Supplier<CallHandler> start;
   private Optional<CallHandler> conversation = Optional.empty();
 
-  /** {@code start} runs on the server's thread, at the first request. */
+  /** Creates a call. At the first request, {@code start} makes its handler on {@code loop}. */
   OpenCall(EtcdMethod method, Executor loop, ResponseWriter out, Supplier<CallHandler> start) {
     this.method = method;
     this.loop = loop;

@@ -6,11 +6,11 @@ import java.time.Duration;
  * The limits of the etcd port. A stranger is a client that has not logged in.
  *
  * @param connections the most connections of all clients together
- * @param strangers the connections that strangers keep when the port is full, so that a new client
- *     can always log in
+ * @param strangers the number of connections that are left to strangers when the port is full, so
+ *     that a new client can always log in
  * @param bytes the memory budget for open calls, unfinished requests and unread answers
  * @param strangerBytes the part of the budget that strangers may take
- * @param patience how long a request may be unfinished, and an answer unread
+ * @param patience how long a client may take to finish a request or to read an answer
  */
 record PortLimits(
     int connections, int strangers, long bytes, long strangerBytes, Duration patience) {

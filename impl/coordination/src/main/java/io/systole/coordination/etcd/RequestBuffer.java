@@ -3,7 +3,7 @@ package io.systole.coordination.etcd;
 import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
 
-/** The bytes of an unfinished request. They count for the memory budget, and have a timeout. */
+/** Buffers a request while it arrives, within the port's memory budget and a timeout. */
 final class RequestBuffer {
   private final Connection connection;
   private ByteString bytes = ByteString.EMPTY;

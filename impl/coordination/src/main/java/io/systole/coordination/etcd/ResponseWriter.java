@@ -20,7 +20,7 @@ import java.util.logging.Logger;
 final class ResponseWriter implements Responses {
   private static final int WINDOW_BYTES = 4 * MessagePart.BYTES;
 
-  /** The bytes charged per unencoded list element. Few, as its data is shared with the store. */
+  /** The charge per list element before encoding. It is low, as the store holds the data anyway. */
   private static final int ELEMENT_BYTES = 64;
 
   private static final int MAX_LIST_CHARGE = 16 << 20;
@@ -99,7 +99,7 @@ final class ResponseWriter implements Responses {
     later(() -> hold(bytes));
   }
 
-  /** Like {@link #charge}, but takes effect at once. */
+  /** Like {@link #charge}, but synchronous. Call it only on the port's thread. */
   void hold(long bytes) {
     if (!closed) {
       charged += bytes;

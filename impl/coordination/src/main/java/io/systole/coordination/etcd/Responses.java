@@ -29,6 +29,6 @@ interface Responses {
    */
   void whenRoom(Runnable action);
 
-  /** Charges memory that the call keeps, or refunds it. The end of the call refunds all. */
+  /** Charges bytes to the memory budget, or refunds them. All is refunded when the call ends. */
   void charge(long bytes);
 }

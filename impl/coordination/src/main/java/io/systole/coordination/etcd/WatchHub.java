@@ -40,10 +40,10 @@ final class WatchHub {
   interface Watcher {
     KeyRange keys();
 
-    /** Receives the changes of its keys up to the committed revision, the oldest first. */
+    /** Receives the committed changes of the watched keys, the oldest first. */
     void changed(List<KeyEvent> events);
 
-    /** Changes of its keys from revision {@code from} on may be lost, as they were compacted. */
+    /** Reports that changes from revision {@code from} on may have been compacted undelivered. */
     void missed(long from);
 
     /** Runs every 5 s, after all changes were delivered. */

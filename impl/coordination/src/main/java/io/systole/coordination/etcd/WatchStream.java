@@ -48,7 +48,7 @@ final class WatchStream implements CallHandler {
     this.calls = calls;
     this.hub = hub;
     this.out = out;
-    // Handle requests only after a read, which gives the revision at which new watches begin.
+    // First read the store, to learn the current revision at which new watches begin.
     this.handled = calls.server().read(false);
   }
 
@@ -127,9 +127,8 @@ final class WatchStream implements CallHandler {
   }
 
   /**
-   * Lets the lagging watches catch up, one after another. A progress request is answered only after
-   * that, because the answer promises that every watch has sent all changes up to the answer's
-   * revision.
+   * Lets the lagging watches catch up, and then answers a pending progress request. That answer
+   * promises that every watch has sent all changes up to the current revision.
    */
   private void catchUp() {
     Store store = hub.advance();
@@ -140,8 +139,8 @@ final class WatchStream implements CallHandler {
       resumeLater();
     } else if (progressWanted && !cancelled) {
       progressWanted = false;
-      // A client resumes its watches after the answer's revision. That would be too early for a
-      // watch that starts at a future revision, so do not answer then.
+      // A client resumes its watches from the revision in this answer. So do not answer if a watch
+      // starts at a future revision: the client would resume it too early.
       if (watches.values().stream().allMatch(Watch::hasBegun)) {
         out.send(response(NO_WATCH).build());
       }
@@ -221,7 +220,7 @@ final class WatchStream implements CallHandler {
       }
     }
 
-    /** Ends the watch. {@code compacted} is the oldest kept revision if it fell behind, else 0. */
+    /** Ends the watch. {@code compacted} is the oldest kept revision if events were lost, or 0. */
     void end(long compacted) {
       watches.remove(id);
       lagging.remove(this);
@@ -230,7 +229,7 @@ final class WatchStream implements CallHandler {
       out.send(response(id).setCanceled(true).setCompactRevision(compacted).build());
     }
 
-    /** Sends events, a whole revision at a time, while the client has room. True if all went. */
+    /** Sends whole revisions while the client keeps up. Returns whether all events were sent. */
     private boolean send(Stream<KeyEvent> events) {
       PeekingIterator<KeyEvent> rest =
           Iterators.peekingIterator(Iterators.filter(events.iterator(), this::wants));

@@ -17,8 +17,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * The TLS key of one process, with a certificate that only carries the key. Peers trust the
- * fingerprint announced through the engine, and ignore names, dates and signatures.
+ * The TLS key of one process, wrapped in a certificate. Peers trust the key by its fingerprint,
+ * which is announced through the engine. They ignore the certificate's names, dates and signature.
  */
 public record LinkKey(KeyPair pair, X509Certificate certificate) {
   private static final char[] IN_MEMORY = new char[0];
@@ -27,7 +27,6 @@ public record LinkKey(KeyPair pair, X509Certificate certificate) {
     return fingerprint(certificate);
   }
 
-  /** The SHA-256 of the public key. */
   static String fingerprint(Certificate certificate) {
     return Hashing.sha256().hashBytes(certificate.getPublicKey().getEncoded()).toString();
   }

@@ -11,7 +11,7 @@ import java.util.List;
  * queued before the connection's thread runs share one write.
  */
 final class LinkWriter {
-  /** The limit for the bytes queued here, and separately for the socket's write buffer. */
+  /** The most bytes in this writer's queue. The socket's write buffer has the same limit. */
   static final int MAX_UNSENT_BYTES = 64 << 20;
 
   private final Channel channel;

@@ -55,8 +55,8 @@ public final class PeerLinks implements AutoCloseable {
   private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(5);
 
   /**
-   * The read timeout. A silent connection must be closed before its replica is left out of the
-   * store's rounds, because the engine may still reach that replica.
+   * The read timeout. It is shorter than the silence after which a replica is left out of the
+   * store's rounds, so that messages can first be tried through the engine.
    */
   private static final Duration SILENCE = Duration.ofMillis(1400);
 
@@ -197,7 +197,10 @@ public final class PeerLinks implements AutoCloseable {
     var _ = channel.closeFuture().addListener(_ -> handshakes.remove(channel));
   }
 
-  /** One connection. It is used once the peer's first message shows that it accepts this key. */
+  /**
+   * One connection. It is used only once a first message shows that the peer trusts this process's
+   * key.
+   */
   private final class Link extends SimpleChannelInboundHandler<ByteBuf> {
     private final SSLEngine engine;
     private Optional<NodeName> peer = Optional.empty();
@@ -239,7 +242,7 @@ public final class PeerLinks implements AutoCloseable {
       var _ = context.close();
     }
 
-    /** Registers the connection. It checks the peer's key, since resumed TLS sessions skip that. */
+    /** Registers the connection after checking the peer's key, which TLS skips on resumption. */
     private NodeName register(Channel channel) throws SSLPeerUnverifiedException {
       NodeName node =
           owner(LinkKey.fingerprint(engine.getSession().getPeerCertificates()[0]))

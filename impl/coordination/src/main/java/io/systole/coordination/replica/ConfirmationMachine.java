@@ -17,7 +17,7 @@ import java.util.Optional;
 public record ConfirmationMachine(NodeName self)
     implements Machine<ConfirmationMachine.State, ConfirmationMachine.Event, StoreEffect> {
 
-  /** The latest confirmation that is held back from the other followers until the next tick. */
+  /** Holds the latest confirmation that the other followers are to get at the next tick. */
   public record State(Optional<ReplicaMessage> withheld) {
 
     public static final State NONE = new State(Optional.empty());
@@ -51,7 +51,7 @@ public record ConfirmationMachine(NodeName self)
     };
   }
 
-  /** Spec: {@code ReadinessNode!Stored}. */
+  /** Confirms a record; other followers may get it later. Spec: {@code ReadinessNode!Stored}. */
   private Step<State, StoreEffect> stored(ReplicaMessage message, ViewRound round) {
     boolean few =
         round.isOpen()

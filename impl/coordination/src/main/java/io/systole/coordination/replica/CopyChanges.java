@@ -17,7 +17,7 @@ import org.pcollections.TreePMap;
 final class CopyChanges {
   private CopyChanges() {}
 
-  /** Spec: {@code Store!CatchUp}. */
+  /** Applies and saves records that were fetched from a peer. Spec: {@code Store!CatchUp}. */
   static Step<ReplicaState, StoreEffect> records(
       NodeName self, ReplicaState state, ImmutableList<JournalRecord> records) {
     ReplicaState next = state;
@@ -54,7 +54,7 @@ final class CopyChanges {
         : Step.to(next, copy.saveWhole());
   }
 
-  /** Spec: {@code Store!Consent}, {@code Store!Restore}. */
+  /** Begins a new era. Spec: {@code Store!Consent}, {@code Store!Restore}. */
   static Step<ReplicaState, StoreEffect> era(
       NodeName self, ReplicaState state, StoreEvent.EraBegun begun) {
     Position own = state.copy().position();
@@ -77,7 +77,7 @@ final class CopyChanges {
                 Checkpoint.newBuilder().setJump(jump), ReplicaMessage.getDefaultInstance()));
   }
 
-  /** Applies a record, and keeps the results of this node's commands until they are committed. */
+  /** Applies a journal record, and keeps the results of this node's commands for the commit. */
   static ReplicaState applied(NodeName self, ReplicaState state, JournalRecord record) {
     ImmutableMap.Builder<Long, Applied> own = ImmutableMap.builder();
     StoreCopy copy =

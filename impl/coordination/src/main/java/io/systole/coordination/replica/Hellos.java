@@ -43,8 +43,9 @@ public record Hellos(TreePMap<NodeName, Hello> byNode) {
   }
 
   /**
-   * The voters of the newest copy: the nodes that count for a majority. If the copy names none, the
-   * configured nodes count, as many as the engine expects. Spec: {@code StoreNode!Voters}.
+   * The voters that the newest copy records. If it records none, the configured nodes are the
+   * voters, but absent nodes only up to the engine's expected number. Spec: {@code
+   * StoreNode!Voters}.
    */
   public ImmutableSortedSet<NodeName> voters() {
     if (newest().getVotersCount() > 0) {
@@ -74,8 +75,8 @@ public record Hellos(TreePMap<NodeName, Hello> byNode) {
     if (areBlank() && nodes().containsAll(voters())) {
       return true;
     }
-    // A node that was allowed to serve without a majority (the holder) must be present. If the
-    // newest copy served alone, its node is that holder, even if it was renamed since.
+    // The holder is a node that was allowed to serve without a majority. It must be present. If the
+    // newest copy has served alone, that copy's node is the holder, even under a new name.
     String holder = newest().getAlone() ? source().value() : newest().getHolder();
     return (holder.isEmpty() || intact().containsKey(new NodeName(holder)))
         && (lone().isPresent()
@@ -89,7 +90,7 @@ public record Hellos(TreePMap<NodeName, Hello> byNode) {
         .allMatch(at -> at.getTerm() == 0 && at.getEra() == 0 && !at.getDoubtful());
   }
 
-  /** The number of the next term. Spec: {@code StoreNode!Term}. */
+  /** The number of the store's next term, above all known terms. Spec: {@code StoreNode!Term}. */
   long term() {
     return 1
         + byNode.values().stream()
@@ -99,7 +100,7 @@ public record Hellos(TreePMap<NodeName, Hello> byNode) {
             .orElseThrow();
   }
 
-  /** The replica that may go on without a majority. Spec: {@code StoreNode!Lone}. */
+  /** The replica, if any, that may serve without a majority. Spec: {@code StoreNode!Lone}. */
   Optional<NodeName> lone() {
     long era = newest().getEra();
     return Maps.filterValues(
@@ -111,8 +112,8 @@ public record Hellos(TreePMap<NodeName, Hello> byNode) {
   }
 
   /**
-   * Whether all replicas use the recorded voters. Release 9cb55544 does not: it counts the nodes
-   * that it knew at its start.
+   * Whether all replicas obey the voters that a copy records. A replica of release 9cb55544 instead
+   * takes the nodes that it knew at its start as the voters.
    */
   boolean allKnowVoters() {
     return byNode.values().stream().allMatch(Hello::hasListing);

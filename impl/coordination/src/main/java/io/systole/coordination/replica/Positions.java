@@ -12,7 +12,7 @@ import java.util.List;
 
 /** Compares the log positions of copies of the store. */
 public final class Positions {
-  /** The newer copy is the greater one. Spec: {@code StoreNode!AsNew}. */
+  /** Sorts log positions from the oldest to the newest. Spec: {@code StoreNode!AsNew}. */
   public static final Comparator<Position> ORDER =
       Comparator.comparingLong(Position::getEra)
           .thenComparingLong(Position::getTerm)
@@ -53,9 +53,9 @@ public final class Positions {
   }
 
   /**
-   * Whether taking the newer copy {@code other} may discard acknowledged writes that only {@code
-   * own} has. Within one era, that happens only if a disk was restored together with its journal
-   * mark, or if a node brings another cluster's store. Spec: {@code StoreNode!Displaces}.
+   * Whether replacing the copy {@code own} by the newer copy {@code other} may discard acknowledged
+   * writes. Within one era, writes are discarded only if a disk was restored together with its
+   * journal mark, or if a node brings another cluster's store. Spec: {@code StoreNode!Displaces}.
    */
   static boolean displaces(Position own, Position other) {
     if (own.getEra() != other.getEra()) {

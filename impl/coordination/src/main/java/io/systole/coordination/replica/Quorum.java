@@ -22,7 +22,7 @@ public record Quorum(ImmutableSortedSet<NodeName> counted, int needed) {
     return Sets.intersection(counted, nodes).size() >= needed;
   }
 
-  /** The greatest index that a quorum has reached, or -1. */
+  /** The greatest log index that enough nodes for a quorum have reached, or -1. */
   long reached(Map<NodeName, Long> indexes) {
     long[] sorted = new long[counted.size()];
     Arrays.setAll(sorted, i -> indexes.getOrDefault(counted.asList().get(i), -1L));

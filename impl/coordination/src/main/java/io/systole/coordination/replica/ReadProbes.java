@@ -11,7 +11,10 @@ import java.util.Collections;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 
-/** Finds the log index that a read has to wait for. Spec: {@code Store!Read}. */
+/**
+ * Asks other replicas for their last log index. A read waits until that index is committed, and so
+ * sees all acknowledged writes. Spec: {@code Store!Read}.
+ */
 record ReadProbes(NodeName self) {
   /**
    * Sends a read probe to just enough replicas for a quorum, or to all if it is a retry or renews

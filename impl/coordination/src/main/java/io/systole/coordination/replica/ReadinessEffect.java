@@ -5,7 +5,7 @@ import java.time.Duration;
 /** The commands of {@link ReadinessMachine} to its shell. */
 public sealed interface ReadinessEffect {
 
-  /** Restart the peers' silence timers at {@code now}. */
+  /** Count all peers as last seen at {@code now}, because this process was paused. */
   record ForgiveSilence(Duration now) implements ReadinessEffect {}
 
   /** Pass the event {@link StoreEvent.LeftOut} to the replica. */
@@ -14,6 +14,6 @@ public sealed interface ReadinessEffect {
   /** Send a heartbeat to all peers. The shell reports {@code HeartbeatSent}. */
   record SendHeartbeats() implements ReadinessEffect {}
 
-  /** Begin a round if the heartbeats require one. If so, the shell sends {@code RoundCalled}. */
+  /** Begin a round if the heartbeats show a need, and then report {@code RoundCalled}. */
   record ConsiderRound(Duration now) implements ReadinessEffect {}
 }

@@ -13,14 +13,14 @@ public sealed interface ReadinessEvent {
 
   record ViewChanged(Duration now) implements ReadinessEvent {}
 
-  /** This process runs, perhaps after a pause. */
+  /** This process is awake. The time since the previous such event reveals a pause. */
   record Woke(Duration now, boolean hasPeers, Optional<ViewRound> round)
       implements ReadinessEvent {}
 
   /** A gap in the sender's sequence numbers shows that a message was lost or reordered. */
   record GapSeen(NodeName sender, Optional<ViewRound> round) implements ReadinessEvent {}
 
-  /** A heartbeat has arrived. {@code mark} is the id of the latest round known to its sender. */
+  /** A heartbeat has arrived. {@code mark} identifies the latest round that the sender knows. */
   record HeartbeatArrived(NodeName sender, long mark, Optional<ViewRound> round)
       implements ReadinessEvent {}
 
@@ -34,13 +34,13 @@ public sealed interface ReadinessEvent {
 
   record RoundCalled(Duration now) implements ReadinessEvent {}
 
-  /** The write of a record that leads to this position has begun. */
+  /** The journal has begun to write the record that brings the copy to {@code position}. */
   record SaveBegun(Position position) implements ReadinessEvent {}
 
   /** All records up to this position are on the disk. */
   record Saved(Position position) implements ReadinessEvent {}
 
-  /** Follows {@code Saved} while the replica does not serve, so that it can become ready. */
+  /** A write has finished while the replica does not serve, so it may now have caught up. */
   record Idled(Duration now) implements ReadinessEvent {}
 
   /** A reply to a request for records came. If {@code complete}, no further records are missing. */

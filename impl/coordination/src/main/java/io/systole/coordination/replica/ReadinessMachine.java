@@ -19,7 +19,10 @@ import java.util.Optional;
 public record ReadinessMachine(Duration silence)
     implements Machine<ReadinessState, ReadinessEvent, ReadinessEffect> {
 
-  /** The least time between two rounds that this replica calls, in case replicas disagree. */
+  /**
+   * The least time between two rounds that this replica calls. It limits the rate of rounds while
+   * the replicas disagree.
+   */
   private static final Duration ROUND_INTERVAL = Duration.ofMillis(50);
 
   @Override
@@ -79,9 +82,9 @@ public record ReadinessMachine(Duration silence)
   }
 
   /**
-   * Whether the sender's hello for the current round was lost: its heartbeat names the round, and a
-   * member sends its hello as soon as it knows a round. The check of sequence numbers misses that
-   * loss if it came before this replica knew the round. Spec: {@code
+   * Whether the sender's hello for the current round was lost. A member sends its hello as soon as
+   * it knows of a round, so the hello must precede any heartbeat that names the round. Sequence
+   * numbers do not reveal a loss from before this replica knew the round. Spec: {@code
    * ReadinessNode!HeartbeatArrived}.
    */
   private static boolean lacksHello(ReadinessEvent.HeartbeatArrived beat) {
@@ -92,7 +95,7 @@ public record ReadinessMachine(Duration silence)
         .isPresent();
   }
 
-  /** Spec: {@code ReadinessNode!NoteProgress}. */
+  /** Records whether the replica has caught up. Spec: {@code ReadinessNode!NoteProgress}. */
   private static Step<ReadinessState, ReadinessEffect> noteProgress(
       ReadinessState state, boolean fetchedAll, Duration now) {
     Progress before = state.progress();
@@ -103,7 +106,7 @@ public record ReadinessMachine(Duration silence)
                 : new Progress(before.unsaved(), fetchedAll, before.nearAt())));
   }
 
-  /** Spec: {@code ReadinessNode!Reviewed}. */
+  /** Announces a changed readiness, and considers a round. Spec: {@code ReadinessNode!Reviewed}. */
   private static Step<ReadinessState, ReadinessEffect> reviewed(
       ReadinessState state, Duration now, boolean behind) {
     ImmutableList.Builder<ReadinessEffect> effects = ImmutableList.builder();

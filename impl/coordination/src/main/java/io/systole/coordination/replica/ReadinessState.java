@@ -20,14 +20,13 @@ public record ReadinessState(
           Optional.empty(),
           Duration.ZERO);
 
-  /** A replica that has caught up with its peers counts as ready for a round for this long. */
+  /** How long a replica counts as ready for a round after it has caught up with its peers. */
   private static final Duration NEAR = Duration.ofSeconds(1);
 
   /**
    * The replica's part in the store's rounds.
    *
-   * @param member whether this process was a member of the latest round, so that its copy is nearly
-   *     up to date
+   * @param member whether this process was in the latest round, and thus has a nearly current copy
    * @param broken whether a message of the current round may have been lost
    * @param reportedReady whether the last heartbeat reported the replica as ready
    */

@@ -16,12 +16,12 @@ import org.pcollections.TreePMap;
 /**
  * The state of a replica.
  *
- * @param inStep whether this process has been in a term
+ * @param inStep whether this process has served in one of the store's terms since it started
  * @param out the replicas that have ended or were fenced since they were last in the view
  * @param listing the nodes in the engine's configuration
  * @param view the engine's current view
  * @param round the progress of the current round
- * @param carried the results of this node's commands that are in the copy but not committed yet
+ * @param carried the results of this node's commands that are applied but not committed yet
  */
 public record ReplicaState(
     StoreCopy copy,
@@ -47,9 +47,9 @@ public record ReplicaState(
   }
 
   /**
-   * This replica's hello for a round. It reports a peer as ended or fenced only once the view lacks
-   * that peer. Until such a view arrives, this replica may be the one that was excluded, and the
-   * peer may have gone on without it. Spec: {@code StoreNode!Hello}.
+   * Builds this replica's hello for a round. The hello lists an ended or fenced peer only if that
+   * peer has left the view. Otherwise this replica's view may be outdated, and the peer may have
+   * gone on without this replica. Spec: {@code StoreNode!Hello}.
    */
   public Hello hello(Round of) {
     return Hello.newBuilder()
@@ -61,7 +61,7 @@ public record ReplicaState(
         .build();
   }
 
-  /** Spec: {@code StoreNode!StandAside}. */
+  /** Leaves the round, but keeps uncommitted results. Spec: {@code StoreNode!StandAside}. */
   ReplicaState withoutRound() {
     TreePMap<Long, Applied> results = carried;
     for (StoreEffect.Commit open :

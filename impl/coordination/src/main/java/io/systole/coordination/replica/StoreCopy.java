@@ -30,8 +30,8 @@ public record StoreCopy(Position position, Store store) {
       results.accept(command, applied);
       next = applied.store();
     }
-    // A log entry proves that all members have stored the term, so the former voters no longer
-    // count. Spec: StoreNode!Accept.
+    // Entries are written only after all members have stored the term. So the change of voters is
+    // complete, and the former voters are cleared. Spec: StoreNode!Accept.
     return new StoreCopy(
         position.toBuilder().setIndex(record.getEntry().getIndex()).clearFormer().build(), next);
   }

@@ -33,12 +33,16 @@ public sealed interface StoreEffect {
   record SetAside(Store store) implements StoreEffect, Durable {}
 
   /**
-   * Commits the store at this index: every later term of the era has it, and clients may see it.
+   * The log is committed up to {@code index}. Clients may see {@code store}, because every later
+   * term of this era will have its writes.
    *
    * @param results the results of this node's commands, by command number
    */
   record Commit(long index, Store store, TreePMap<Long, Applied> results) implements StoreEffect {}
 
-  /** Answers a read probe: the log up to {@code index} has all writes acknowledged before it. */
+  /**
+   * A read probe is done. The log up to {@code index} has all writes acknowledged before the probe
+   * began.
+   */
   record Confirm(long probe, long index) implements StoreEffect {}
 }

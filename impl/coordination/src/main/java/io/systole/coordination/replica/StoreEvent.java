@@ -29,7 +29,7 @@ public sealed interface StoreEvent {
   /** Clients of this node have submitted these commands. */
   record Requested(ImmutableList<StoreCommand> commands) implements StoreEvent {}
 
-  /** Starts a read probe for this node's reads and lease renewals. A retry asks all members. */
+  /** This node's reads or lease renewals need a read probe. A repeated probe asks all members. */
   record Probed(Probe probe) implements StoreEvent {}
 
   /** Another node was fenced, and its replica has not joined the group again since. */
@@ -47,8 +47,8 @@ public sealed interface StoreEvent {
   /**
    * An administrator begins a new era, by accepting this copy or restoring a snapshot.
    *
-   * @param consent whether the store does not serve, and is to go on although it may lack writes
-   * @param contents the restored store, which replaces the contents of the copy
+   * @param consent whether the administrator lets a stopped store go on although it may lack writes
+   * @param contents the store from the snapshot; empty if this copy's contents stay
    */
   record EraBegun(long era, Jump jump, boolean consent, Optional<Store> contents)
       implements StoreEvent {}

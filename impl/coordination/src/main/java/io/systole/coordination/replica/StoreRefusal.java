@@ -6,7 +6,7 @@ import io.systole.kernel.Refusal;
 public enum StoreRefusal implements Refusal {
   /** The event belongs to another view or round. */
   OTHER_VIEW,
-  /** The event came too early, because a message was lost. The store's round will end soon. */
+  /** The event came too early, as an earlier message was lost. The store's round will end soon. */
   OUT_OF_TURN,
   /** The fetched copy is not newer, or is not the one that the round's members have chosen. */
   NOT_WANTED

@@ -24,10 +24,10 @@ import java.util.function.Function;
 import org.pcollections.TreePMap;
 
 /**
- * The state machine that replicates the store. A round whose members surely have all acknowledged
- * writes becomes a term: the members report their positions, take the newest copy, and promise the
- * term. Then the first member numbers the commands. An entry is committed when a quorum has it on
- * disk. Any choice of rounds is safe.
+ * The state machine that replicates the store. In a round, the members report their log positions.
+ * If the newest copy surely has all acknowledged writes, they fetch that copy and promise a new
+ * term. In the term, the first member numbers the commands, and an entry is committed when a quorum
+ * has it on disk. This is safe whichever members a round has.
  *
  * @param maxBytes the size limit of the store while this node leads
  */
@@ -63,7 +63,7 @@ public record StoreReplica(NodeName self, long maxBytes)
     };
   }
 
-  /** Enters a view. A replica that left the group while its node stayed counts as ended. */
+  /** Enters a view. If the nodes are unchanged, a replica that has left counts as ended. */
   private static Step<ReplicaState, StoreEffect> changeView(ReplicaState state, View view) {
     Set<NodeName> before =
         state
@@ -75,7 +75,7 @@ public record StoreReplica(NodeName self, long maxBytes)
     return Step.to(state.withoutRound().with(Optional.of(view), out));
   }
 
-  /** Spec: {@code Store!BeginView}. */
+  /** Joins a round, and sends a hello to its members. Spec: {@code Store!BeginView}. */
   private static Step<ReplicaState, StoreEffect> beginRound(ReplicaState state, Round called) {
     if (state
         .view()
@@ -95,7 +95,7 @@ public record StoreReplica(NodeName self, long maxBytes)
     return switch (message.getKindCase()) {
       case HELLO -> advance(state.with(round.greeted(sender, message.getHello())));
       case PROMISED -> advance(state.with(round.promisedBy(sender)));
-      // A follower forwards commands only once all members, the leader too, have stored the term.
+      // Followers forward commands only after the leader has stored the term, and so serves.
       case FORWARD ->
           state.isServing() && round.leader().equals(self)
               ? propose(state, round, message.getForward())
@@ -138,8 +138,8 @@ public record StoreReplica(NodeName self, long maxBytes)
   }
 
   /**
-   * Whether this replica may promise the term now. A replica that may serve alone waits until all
-   * others have promised. Spec: {@code StoreNode!HasTurn}.
+   * Whether this replica may promise the new term now. If it is allowed to serve alone, it promises
+   * only after all other members. Spec: {@code StoreNode!HasTurn}.
    */
   private boolean mayPromise(ReplicaState state, ViewRound round) {
     Hellos hellos = round.hellos();
@@ -149,7 +149,7 @@ public record StoreReplica(NodeName self, long maxBytes)
         && (!last || round.promised().size() == round.members().size() - 1);
   }
 
-  /** Spec: {@code Store!Promise}. */
+  /** Saves the promise of the new term, and then sends it. Spec: {@code Store!Promise}. */
   private Step<ReplicaState, StoreEffect> promise(ReplicaState state, ViewRound round) {
     Position own = state.copy().position();
     boolean staysAlone =
@@ -168,7 +168,7 @@ public record StoreReplica(NodeName self, long maxBytes)
             round.message().setPromised(NoFields.getDefaultInstance()).build()));
   }
 
-  /** Spec: {@code Store!Adopt}. */
+  /** Saves the promised term with its voters, and begins to serve. Spec: {@code Store!Adopt}. */
   private Step<ReplicaState, StoreEffect> adopt(ReplicaState state, ViewRound round) {
     Position own = state.copy().position();
     TermPlan plan = TermPlan.of(round.hellos());
@@ -191,7 +191,7 @@ public record StoreReplica(NodeName self, long maxBytes)
         .orElseGet(() -> Step.refuse(state, StoreRefusal.OUT_OF_TURN));
   }
 
-  /** Spec: {@code Store!Propose}. */
+  /** Sends commands to the leader, or as leader logs them. Spec: {@code Store!Propose}. */
   private Step<ReplicaState, StoreEffect> propose(
       ReplicaState state, ViewRound round, LogEntry commands) {
     if (!round.leader().equals(self)) {
@@ -209,7 +209,7 @@ public record StoreReplica(NodeName self, long maxBytes)
     return Step.to(own.state(), Iterables.concat(ImmutableList.of(send), own.effects()));
   }
 
-  /** Spec: {@code Store!Accept}. */
+  /** Applies and saves the next log entry. Spec: {@code Store!Accept}. */
   private Step<ReplicaState, StoreEffect> accept(
       ReplicaState state, ViewRound round, LogEntry entry) {
     return state.isServing() && entry.getIndex() == state.copy().position().getIndex() + 1
@@ -229,7 +229,7 @@ public record StoreReplica(NodeName self, long maxBytes)
         new StoreEffect.Save(record, copy, round.message().setStored(index).build()));
   }
 
-  /** Spec: {@code Store!Acknowledge}. */
+  /** Commits the log entries that a quorum has on disk. Spec: {@code Store!Acknowledge}. */
   private Step<ReplicaState, StoreEffect> commit(ReplicaState state, ViewRound round) {
     if (!round.isOpen()) {
       return Step.to(state.with(round));

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The voters of the term that follows from the members' hellos. A term adds or removes at most one
- * voter. Until an entry follows that change, a later term needs enough of both the former and the
- * new voters.
+ * Chooses the voters of the store's next term from the members' hellos. A term adds or removes at
+ * most one voter. The change is complete with the next log entry. Until then, a new term needs
+ * enough of the former voters and enough of the new voters.
  *
  * @param voters the voters of the term. Spec: {@code StoreNode!NextVoters}
  * @param former the voters before the change; empty if no change is under way. Spec: {@code
@@ -31,7 +31,7 @@ public record TermPlan(
         .orElseGet(() -> new TermPlan(hellos, voters, Positions.nodes(newest.getFormerList())));
   }
 
-  /** Sets this term's voters and holder (a node that may go on alone) in a position. */
+  /** Returns {@code own} with this term's voters, and with the node that may serve alone. */
   public Position appliedTo(Position own) {
     Position.Builder next = own.toBuilder().setHolder(holder());
     if (hellos.allKnowVoters()) {
@@ -41,19 +41,28 @@ public record TermPlan(
     return next.build();
   }
 
-  /** Spec: {@code StoreNode!HasMajorities}. */
+  /**
+   * Whether a majority of the voters is present, and also a majority of the former voters, if any.
+   * Spec: {@code StoreNode!HasMajorities}.
+   */
   boolean hasMajorities() {
     return isMajorityOf(voters, hellos) && (former.isEmpty() || isMajorityOf(former, hellos));
   }
 
-  /** Spec: {@code StoreNode!Quorums}. */
+  /**
+   * The quorum that commits entries: a majority of the voters, or all members of the round if there
+   * is a holder or no majority. Spec: {@code StoreNode!Quorums}.
+   */
   public Quorum quorum() {
     return holder().isEmpty() && isMajorityOf(voters, hellos)
         ? Quorum.majority(voters)
         : Quorum.all(hellos.nodes());
   }
 
-  /** Spec: {@code StoreNode!NextHolder}. */
+  /**
+   * The holder of this term: the node that must be present in the next term, because it may have
+   * served without a majority. Empty if there is none. Spec: {@code StoreNode!NextHolder}.
+   */
   private String holder() {
     if (hellos.nodes().size() == 1) {
       return hellos.source().value();
@@ -64,16 +73,15 @@ public record TermPlan(
   }
 
   /**
-   * The voters after adding or removing one node; empty if no change is due. To keep the most
-   * voters reachable, removing an absent voter comes first, then adding one, then removing a
-   * present one.
+   * The voters after one addition or removal; empty if no change is due. To keep many voters
+   * reachable, the order is: remove an absent voter, add a voter, remove a present voter.
    */
   private static Optional<ImmutableSortedSet<NodeName>> changed(Hellos hellos) {
     ImmutableSortedSet<NodeName> voters = hellos.voters();
     Set<NodeName> here = hellos.nodes();
     boolean lone = hellos.lone().isPresent();
-    // If only half of the voters are present, drop absent ones, so that a restart of the present
-    // half does not stop the store.
+    // If only half of the voters are present, remove absent voters. Then the store survives a
+    // restart of the present half.
     boolean half = here.size() > 1 && !isMajorityOf(voters, hellos) && !lone;
     return Streams.concat(
             Sets.difference(voters, here).stream().filter(node -> half || !isWanted(node, hellos)),
@@ -86,9 +94,9 @@ public record TermPlan(
   }
 
   /**
-   * Whether a node should be a voter: all replicas must have it in their configuration. If the
-   * engine's quorum shrinks as nodes are lost, and more than two voters remain, its replica must
-   * also not have ended.
+   * Whether a node should be a voter: it must be in the configuration of every replica. A node
+   * whose replica has ended is not wanted if the engine's quorum shrinks as nodes are lost, and
+   * there are more than two voters.
    */
   private static boolean isWanted(NodeName node, Hellos hellos) {
     boolean spare = hellos.voters().size() > 2;

@@ -11,11 +11,11 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * One round, as a member has seen it so far. The specification calls it a view.
+ * One round of the store, as one member has seen it so far. The specification calls a round a view.
  *
  * @param quorum the quorum that commits entries and confirms reads, once this member serves
- * @param hellos each member's position when the round began
- * @param stored the index up to which each member has the round's term on its disk
+ * @param hellos each member's log position when the round began
+ * @param stored the last log index that each member has confirmed as on its disk in this term
  * @param uncommitted the commits that still wait for a quorum, by index
  */
 public record ViewRound(
@@ -62,7 +62,6 @@ public record ViewRound(
     return members().first();
   }
 
-  /** Whether all hellos have arrived. */
   public boolean isGreeted() {
     return hellos.byNode().size() == members().size();
   }

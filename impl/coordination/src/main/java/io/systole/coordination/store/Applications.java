@@ -15,15 +15,18 @@ import java.util.Optional;
 public record Applications(StoreLimits limits) {
   static final Applications NONE = new Applications(StoreLimits.getDefaultInstance());
 
-  /** If the first segment of a key is longer than this, the key counts as having no folder. */
+  /** A key whose first folder name is longer than this counts as having no folder. */
   private static final int MAX_FOLDER_BYTES = 256;
 
-  /** Whether a command has set limits. Until then the rules of journal format 1 apply. */
+  /**
+   * Whether a command has set the store's limits. Until then, the store follows the rules of the
+   * releases that wrote journal format 1.
+   */
   public boolean areConfigured() {
     return limits.getMaxBytes() > 0;
   }
 
-  /** The prefix of a key's application. */
+  /** The application to which a key belongs, identified by its prefix. */
   public ByteString of(ByteString key) {
     ByteString longest = ByteString.EMPTY;
     for (Application one : limits.getApplicationsList()) {
@@ -34,14 +37,13 @@ public record Applications(StoreLimits limits) {
     return longest.isEmpty() ? folder(key) : longest;
   }
 
-  /** The configuration of an application, if it has one. */
   public Optional<Application> named(ByteString prefix) {
     return limits.getApplicationsList().stream()
         .filter(one -> one.getPrefix().equals(prefix))
         .findFirst();
   }
 
-  /** The application that owns all keys of a range; empty if the range may span several. */
+  /** The application of all keys in a range; empty if they may belong to several applications. */
   Optional<ByteString> owning(KeyRange range) {
     ByteString first = of(range.from());
     boolean alone =

@@ -18,7 +18,6 @@ public record Applied(Store store, TxnResponse answer, Optional<StoreError> erro
   private static final long SHORTEST_LEASE_SECONDS = 2;
   private static final long LONGEST_LEASE_SECONDS = 9_000_000_000L;
 
-  /** Carries out one command of an entry. */
   public static Applied of(Store store, StoreCommand command, LogEntry entry) {
     try {
       Applied applied = run(store, command, entry.getIndex());
@@ -55,7 +54,7 @@ public record Applied(Store store, TxnResponse answer, Optional<StoreError> erro
                   store
                       .lease(command.getRevoke(), command.getUser())
                       .orElseThrow(() -> new StoreException(StoreError.NO_LEASE))));
-      // A renewal that was logged before this expiry has changed the lease, which then stays.
+      // If the lease was renewed earlier in the log, it differs from the expired one and stays.
       case EXPIRE ->
           to(
               store

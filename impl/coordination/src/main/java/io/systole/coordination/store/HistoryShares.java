@@ -14,7 +14,7 @@ import org.pcollections.TreePSet;
  */
 public record HistoryShares(
     TreePMap<ByteString, Share> byApplication, TreePSet<Share> bySize, long bytes) {
-  /** The bytes that an event needs for its objects and in the indexes. */
+  /** The memory that an event needs besides its key and value, for objects and indexes. */
   private static final int OVERHEAD = 640;
 
   private static final Comparator<Share> BY_SIZE =
@@ -30,7 +30,6 @@ public record HistoryShares(
     }
   }
 
-  /** The share of an application, which may be empty. */
   public Share of(ByteString application) {
     Share share = byApplication.get(application);
     return share == null ? new Share(application, RevisionHistory.NO_EVENTS, 0) : share;

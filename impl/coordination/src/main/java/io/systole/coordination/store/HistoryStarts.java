@@ -7,20 +7,20 @@ import java.util.Map;
 import org.pcollections.TreePMap;
 
 /**
- * The revisions at which the history begins.
+ * The revisions at which the store's history of changes begins.
  *
  * @param common the revision before which no key can be read
- * @param later the start revisions of the applications whose history begins after {@code common}
+ * @param later the first revision of each application whose history begins after {@code common}
  */
 public record HistoryStarts(long common, TreePMap<ByteString, Long> later) {
-  /** The limit of {@code later}. Beyond it, {@code common} rises to their median revision. */
+  /** The most entries of {@code later}. With more, {@code common} is raised to their median. */
   private static final int MAX_LATER = 256;
 
   static HistoryStarts at(long common) {
     return new HistoryStarts(common, TreePMap.empty(KeyRange.ORDER));
   }
 
-  /** The latest start of any application's history. From there on, no history is missing. */
+  /** The oldest revision from which the history is complete for all applications. */
   long latest() {
     return later.values().stream().reduce(common, Math::max);
   }
@@ -33,7 +33,7 @@ public record HistoryStarts(long common, TreePMap<ByteString, Long> later) {
     int certain = range.isBelow(first) ? first.size() : 0;
     long start = common;
     for (Map.Entry<ByteString, Long> one : later.entrySet()) {
-      // Skip prefixes shorter than that of the range's application: they own none of its keys.
+      // A prefix that is shorter than the range's application has no keys in the range.
       if (one.getKey().size() >= certain && range.meets(one.getKey())) {
         start = Math.max(start, one.getValue());
       }

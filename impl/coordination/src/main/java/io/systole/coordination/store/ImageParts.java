@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * One part of a store's image, and the cursor for the next part. It refers to an immutable store,
- * so writes may go on meanwhile. {@link ImageReader} rebuilds an equal store from the parts.
+ * One part of a store's image (its serialised form), and the cursor for the next part. The store is
+ * immutable, so writes may go on meanwhile. {@link ImageReader} rebuilds it from the parts.
  */
 public record ImageParts(ImagePart part, Rest rest) {
-  /** A part ends with the item that reaches this size. An item has at most 3 MiB. */
+  /** A part is filled until it reaches this size. Its last item may add up to 3 MiB. */
   public static final int PART_BYTES = 1 << 20;
 
-  /** The least size that each key, lease or event counts as. It limits the items per part. */
+  /** The bytes added to the size of each key, lease or event, to limit the items per part. */
   private static final int ITEM_BYTES = 32;
 
   /**
-   * The leases, keys and events that no part of the image has yet.
+   * The leases, keys and events that remain for the later parts of the image.
    *
-   * @param sentEvents how many events of the first of {@code revisions} are in earlier parts
+   * @param sentEvents how many events of the first remaining revision are in earlier parts
    */
   public record Rest(
       RevisionHistory history,

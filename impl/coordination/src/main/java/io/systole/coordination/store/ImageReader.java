@@ -14,16 +14,15 @@ import org.pcollections.ConsPStack;
 import org.pcollections.PStack;
 
 /**
- * Rebuilds a store from the parts of its image. It is immutable.
+ * An immutable reader that rebuilds a store from the parts of its image.
  *
  * @param parts the number of parts read so far
- * @param open the events of the revision that the next part may continue, the newest first
+ * @param open the last revision's events, the newest first; the next part may have more of them
  */
 public record ImageReader(Store partial, long parts, PStack<KeyEvent> open, boolean whole) {
   public static final ImageReader START =
       new ImageReader(Store.EMPTY, 0, ConsPStack.empty(), false);
 
-  /** Whether {@code part} is the next part of the image. */
   public boolean expects(ImagePart part) {
     return !whole && part.getNumber() == parts && part.hasHead() == (parts == 0);
   }

@@ -57,7 +57,7 @@ public record Leases(
         : holding(pair.getLease(), keysOf(pair.getLease()).minus(pair.getKey()));
   }
 
-  /** Clears the log index that each lease records, since old indexes are void in a new log. */
+  /** Clears each lease's log index. Such indexes mean nothing after a consent or restore. */
   Leases unstamped() {
     Leases all = this;
     for (LeaseRecord lease : byId.values()) {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 
 /**
- * The keys of a range as they were at a past revision. A key's value at that revision is the old
- * value in its first later event, or its current value if it has no later event. So the cost does
- * not depend on the age of the revision.
+ * The keys of a range as they were at a past revision. If a key has changed since, its first later
+ * event has the old value. Otherwise its current value applies. So reading an old revision costs no
+ * more than reading a recent revision.
  */
 final class PastKeys extends AbstractCollection<KeyValue> {
   private final Store store;
@@ -67,8 +67,8 @@ final class PastKeys extends AbstractCollection<KeyValue> {
   }
 
   /**
-   * Counts the past keys by correcting the current count. It walks either the later events or the
-   * changed keys, whichever are fewer.
+   * Counts the keys at the past revision. It starts from the current count, and corrects it either
+   * by the later events or by the changed keys, whichever are fewer.
    */
   @Override
   public int size() {

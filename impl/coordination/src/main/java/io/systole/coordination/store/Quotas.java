@@ -49,7 +49,7 @@ public record Quotas(
     return Math.max(maxBytes() / 4, maxBytes() + maxBytes() / 2 - bytes);
   }
 
-  /** Whether the space is used up that the applications without their own limit share. */
+  /** Whether the applications that have no limit of their own have used up their shared space. */
   public boolean isFull() {
     return applications.areConfigured() && excess() >= 0;
   }
@@ -63,7 +63,7 @@ public record Quotas(
     return (long) OVERHEAD + pair.getKey().size() + pair.getValue().size();
   }
 
-  /** Whether an application is within its quota. Call it on the quotas after a write. */
+  /** Whether an application is within its quota. These quotas must already include the write. */
   boolean admits(ByteString application, boolean socket) {
     long size = usedBy(application);
     Optional<Application> configured = applications.named(application);
@@ -74,11 +74,11 @@ public record Quotas(
     return own > 0 ? size <= own : size <= promise() || excess() <= 0;
   }
 
-  /** Whether a user's leases are within the quota. Call it on the quotas after a grant. */
+  /** Whether a user's leases are within the quota, with the new lease already counted. */
   boolean admitsLeases(String user, boolean socket) {
     long count = leases.getOrDefault(user, 0L);
-    // Without accounts, all clients are one user. Ignore that user's lease count on the local
-    // socket, so that clients of the etcd port cannot use up its leases.
+    // Without accounts, all clients are one user. So ignore the user's lease count on the local
+    // socket, or else clients of the etcd port could use up the leases of local clients.
     return count <= PROMISED_LEASES || admitsUnnamed(socket ? 0 : OVERHEAD * count, socket);
   }
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public final class RangeQuery {
   private RangeQuery() {}
 
-  /** The answer, without its header. */
+  /** Runs a range request on {@code store}. The caller adds the response's header. */
   public static RangeResponse.Builder run(Store store, RangeRequest request) throws StoreException {
     KeyRange range = new KeyRange(request.getKey(), request.getRangeEnd());
     Collection<KeyValue> all =

@@ -11,7 +11,7 @@ public final class Retention {
   /** One command removes about this many compacted events, so that it delays no request long. */
   private static final int MAX_REMOVED_EVENTS = 4096;
 
-  /** The history limits of a store that no command has configured. */
+  /** The limits of the history until a command has set the store's limits. */
   private static final int UNCONFIGURED_REVISIONS = 10_000;
 
   private static final long UNCONFIGURED_BYTES = 4 << 20;
@@ -59,7 +59,7 @@ public final class Retention {
     return store.with(history);
   }
 
-  /** Compacted events to remove: those of one revision whose application is {@code chosen}. */
+  /** The compacted events of one revision that belong to the {@code chosen} applications. */
   private record Ended(long revision, Predicate<ByteString> chosen) {
     RevisionHistory removeFrom(RevisionHistory history, Applications applications) {
       return history.minus(revision, chosen, applications);

@@ -63,7 +63,7 @@ public record RevisionHistory(
     return more.listing(next);
   }
 
-  /** Indexes an event by key and application. {@link #listing} must add its revision later. */
+  /** Indexes an event by key and application. Add its revision by {@link #listing} afterwards. */
   RevisionHistory indexing(KeyEvent event, Applications applications) {
     ByteString key = event.getKv().getKey();
     return new RevisionHistory(
@@ -107,8 +107,8 @@ public record RevisionHistory(
   }
 
   /**
-   * Reassigns the events after the applications have changed. Revisions that any application has
-   * already compacted are dropped.
+   * Assigns the events to new applications. Only the revisions whose history is complete for all
+   * former applications are kept.
    */
   RevisionHistory regrouped(Applications applications) {
     RevisionHistory all = NONE.with(HistoryStarts.at(compacted()));

@@ -32,7 +32,7 @@ public record Store(
       new Store(
           1, 0, TreePMap.empty(KeyRange.ORDER), Leases.NONE, RevisionHistory.NONE, Quotas.EMPTY);
 
-  /** The least number of revisions that a jump skips. */
+  /** The least number of revisions that the store skips after a consent or a restore. */
   private static final long JUMP_REVISIONS = 1_000_000_000;
 
   /** Rebuilds a store from an image that is a single message. */
@@ -64,12 +64,12 @@ public record Store(
   }
 
   /**
-   * Returns the store with its revision moved far forward, after a consent or a restore. It keeps
-   * keys and leases. Its history is dropped, so every client has to list the keys again.
+   * Returns the store with its revision moved far forward, after a consent or a restore. Keys and
+   * leases stay. The history is dropped, so every client has to list the keys again.
    *
-   * <p>Unreachable copies may have jumped too, by an unknown distance. So the new revision is also
-   * at least the current time in microseconds since 1970. That number grows faster than any store's
-   * revision, and still fits in a JavaScript number.
+   * <p>The new revision should exceed that of unreachable copies, which may have jumped too. So it
+   * is also at least the current time in microseconds since 1970. That time grows faster than any
+   * store's revision, and still fits in a JavaScript number.
    *
    * @param known the greatest revision that another copy is known to have had, or 0
    * @param epochMillis the time of day. All replicas must use the same value
@@ -141,7 +141,7 @@ public record Store(
     return withLeaseTable(leaseTable.plus(lease)).withRoom(next);
   }
 
-  /** Returns the store with new limits. If the prefixes change, all keys are counted again. */
+  /** Returns the store with new limits. If the applications change, their usage is recounted. */
   Store with(StoreLimits limits) {
     Applications next = new Applications(limits);
     if (next.prefixes().equals(room.applications().prefixes())) {

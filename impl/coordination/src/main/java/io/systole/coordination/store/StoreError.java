@@ -34,7 +34,6 @@ public enum StoreError {
     this.text = text;
   }
 
-  /** The status code of gRPC. */
   public int code() {
     return code;
   }

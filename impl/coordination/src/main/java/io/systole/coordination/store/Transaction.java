@@ -18,7 +18,10 @@ import io.systole.coordination.wire.EtcdWire.TxnResponse;
 import io.systole.coordination.wire.StoreWire.Revision;
 import java.util.Collection;
 
-/** Runs a transaction. Its changes make one revision, and its comparisons do not see them. */
+/**
+ * Runs a transaction. All its changes form one revision, and its comparisons see the store as it
+ * was before the transaction.
+ */
 final class Transaction {
   /** The maximum total size that the reads of one transaction may return. */
   private static final long MAX_READ_BYTES = 64 << 20;
@@ -45,7 +48,7 @@ final class Transaction {
     return Retention.trim(store.at(changes.getNumber(), history));
   }
 
-  /** Whether each application that this transaction has enlarged is still within its quota. */
+  /** Whether every application whose keys have grown in this transaction is within its quota. */
   boolean fits(boolean socket) {
     Quotas room = store.room();
     return !room.applications().areConfigured()

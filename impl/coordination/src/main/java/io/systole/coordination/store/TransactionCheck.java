@@ -20,7 +20,7 @@ public final class TransactionCheck {
   /** The limit for the comparisons and operations of all nested lists together. */
   private static final int MAX_NESTED_OPERATIONS = 1024;
 
-  /** How deep transactions may nest, so that every replica can parse the message with them. */
+  /** The nesting limit of transactions. It ensures that every replica can parse the log entry. */
   private static final int MAX_DEPTH = 16;
 
   private final ByteString prefix;

@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record CertificateFile(String use, Path file) {
 
-  /** The name of the console's certificate, beside the node's configuration. */
+  /** The file name of the web console's certificate, in the folder of {@code systole.xml}. */
   public static final String OF_CONSOLE = "console.crt";
 
   /** How long before a certificate's expiry the warnings begin. */

@@ -14,20 +14,20 @@ public interface CibQuestions {
   /** The name of the child of {@code <query>} that contains a question. */
   String QUESTION = "question";
 
-  /** The attribute that marks a question as slow, because it needs the {@link Controller}. */
+  /** The attribute of a question that runs agents by the {@link Controller}, and so is slow. */
   String ASKS_AGENTS = "asks-agents";
 
-  /** The name of the element that answers a question. */
+  /** The tag of the XML element that contains the answer to a question. */
   String ANSWER = "filtered-answer";
 
-  /** The attribute that asks for the answer which the CIB manager keeps up to date. */
+  /** The attribute of a question that asks for the CIB manager's cached, up-to-date answer. */
   String KEPT = "kept";
 
   static CibQuestions service() {
     return ServiceLoader.load(CibQuestions.class).findFirst().orElseThrow();
   }
 
-  /** The result or the refusal, without the names and values that the user may not read. */
+  /** Answers or refuses a question, without the names and values that the user may not read. */
   Element answer(Element question, Cib whole, CibUser user, Controller controller);
 
   /** Answers a question without a cluster, so no agents can be asked. */
@@ -35,13 +35,13 @@ public interface CibQuestions {
     return answer(question, whole, user, Controller.NONE);
   }
 
-  /** Access to this node's controller. A request blocks until the nodes have answered. */
+  /** Sends requests to this node's controller. Each blocks until all nodes have answered. */
   @FunctionalInterface
   interface Controller {
 
     Controller NONE = _ -> noAnswer("there is no cluster");
 
-    /** The reply to {@code <ask-agents>}, or else {@link #noAnswer}. */
+    /** Sends an {@code <ask-agents>}, and returns the reply, or {@link #noAnswer} on failure. */
     Element ask(Element request);
 
     static Element noAnswer(String reason) {

@@ -22,7 +22,7 @@ public final class LoginThrottle {
   /** The most connections that may be logged in at once. */
   public static final int MAX_SESSIONS = 64;
 
-  /** The most connections of one {@code Origin} that have not logged in yet. */
+  /** The most connections per {@code Origin} that may be open without having logged in. */
   public static final int MAX_LOGINS = 16;
 
   /** The most addresses whose login state is remembered. */
@@ -44,7 +44,7 @@ public final class LoginThrottle {
   private int sessions;
 
   public enum Origin {
-    /** This machine. */
+    /** A loopback address. */
     LOCAL,
     /** An address from which somebody has logged in. */
     KNOWN,
@@ -124,7 +124,7 @@ public final class LoginThrottle {
       return origin;
     }
 
-    /** The lock that makes one address's passwords be checked one at a time, oldest first. */
+    /** A fair lock for this client address, so that its passwords are checked one at a time. */
     public Semaphore turn() {
       return address.turn;
     }

@@ -61,7 +61,7 @@ public final class ReloadingSslContext implements Supplier<SSLContext> {
     }
   }
 
-  /** A hash of the TLS files. It detects a renewal that keeps their sizes and timestamps. */
+  /** Hashes the TLS files, to detect a change even if their sizes and timestamps are the same. */
   private static String contents(Certificates files) {
     try {
       StringBuilder all = new StringBuilder(PrivateFiles.exposure(files.key()).orElse(""));

@@ -97,7 +97,7 @@ public final class RemoteAccounts {
   }
 
   /**
-   * The line of a user's account, as a secret that all nodes with this file share.
+   * The user's line of the file, for use as a secret that all nodes with this file share.
    *
    * @throws IOException also if everyone can read or change the file
    */

@@ -25,7 +25,10 @@ public final class RemoteClient implements AutoCloseable {
     this.socket = socket;
   }
 
-  /** Connects. With certificates it uses TLS, and their authority must have signed the server's. */
+  /**
+   * Connects, with TLS if there are certificates. The server's certificate must then be signed by
+   * the authority in {@code certificates}.
+   */
   public static RemoteClient connect(
       InetSocketAddress server, Optional<NodeConfiguration.Certificates> certificates)
       throws IOException {

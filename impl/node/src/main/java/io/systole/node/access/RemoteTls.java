@@ -157,7 +157,7 @@ public final class RemoteTls {
     }
   }
 
-  /** A server socket that uses the current certificate files for each new connection. */
+  /** A TLS server socket that picks up renewed certificates for each new connection. */
   private static final class RenewingServer extends ServerSocket {
 
     private final ReloadingSslContext context;

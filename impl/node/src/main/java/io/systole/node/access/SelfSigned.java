@@ -62,7 +62,7 @@ public final class SelfSigned {
   private static byte[] encoded(KeyPair pair, String owner, List<String> names, Instant now)
       throws IOException, GeneralSecurityException {
     AlgorithmIdentifier algorithm = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
-    // Put the serial in the subject: clients look up trusted certificates by their subject.
+    // The serial makes the subject unique, as clients find trusted certificates by subject.
     BigInteger serial = new BigInteger(120, new SecureRandom()).add(BigInteger.ONE);
     X500Name subject = new X500Name("CN=" + owner + " " + serial.toString(16));
     ExtensionsGenerator extensions = new ExtensionsGenerator();

@@ -16,7 +16,7 @@ public final class SystemGroups {
   private SystemGroups() {}
 
   /**
-   * A user with all groups. Blocks if the system has to be asked.
+   * Looks up a user's groups. Blocks unless they are cached.
    *
    * @throws IpcException if the ACLs name groups, and the lookup of the user's groups fails
    */
@@ -47,7 +47,7 @@ public final class SystemGroups {
     return user(name, effective, groups);
   }
 
-  /** A user with those groups that are known. A failed lookup is no error here. */
+  /** A user with the groups that are known. If the lookup has failed, this does not throw. */
   public static CibUser user(String name, String effective, Groups groups) {
     ImmutableSortedSet.Builder<String> all = ImmutableSortedSet.naturalOrder();
     if (groups instanceof Groups.Known known) {

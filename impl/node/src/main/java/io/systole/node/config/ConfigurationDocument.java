@@ -22,7 +22,7 @@ import java.nio.file.Path;
  */
 final class ConfigurationDocument {
 
-  /** The limits are small, since the file is written by hand. */
+  /** The XML parser's limits. They are small, since people write {@code systole.xml} by hand. */
   private static final XmlLimits LIMITS = new XmlLimits(1 << 20, 8, 64, 10_000);
 
   /** The number of leading bytes that are searched for a declaration of the encoding. */

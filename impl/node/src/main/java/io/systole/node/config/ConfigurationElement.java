@@ -22,10 +22,10 @@ import java.util.regex.Pattern;
  */
 record ConfigurationElement(Path file, Element element) {
 
-  /** Holds the pattern, so that it is compiled only if the configuration has a duration. */
+  /** A holder class, so that the pattern is compiled only when a duration is read. */
   private static final class Durations {
 
-    /** Matches a duration. Minutes and hours get fewer digits, so its nanoseconds fit a long. */
+    /** Matches a duration. The digits are limited so that the nanoseconds fit in a long. */
     static final Pattern PATTERN =
         Pattern.compile("0*([1-9][0-9]{0,8})(ms|s|)|0*([1-9][0-9]{0,5})(min|h)");
   }

@@ -11,9 +11,7 @@ public final class ConfigurationException extends Exception {
 
   private final int line;
 
-  /**
-   * @param line the line number, from 1; 0 if the error concerns the whole file
-   */
+  /** Creates an error. {@code line} counts from 1, and is 0 for an error of the whole file. */
   public ConfigurationException(Path file, int line, String reason) {
     this(line, line == 0 ? file + ": " + reason : file + ":" + line + ": " + reason);
   }
@@ -23,7 +21,6 @@ public final class ConfigurationException extends Exception {
     this.line = line;
   }
 
-  /** The line number, from 1; 0 if the error concerns the whole file. */
   int line() {
     return line;
   }

@@ -54,7 +54,7 @@ final class ConfigurationReader {
     }
   }
 
-  /** Validates the file by the schema, to list the errors on other lines than {@code line}. */
+  /** Lists the file's further errors by the schema, except for the errors in {@code line}. */
   private static ImmutableList<String> others(Element root, int line) {
     if (!root.is("systole")) {
       return ImmutableList.of();

@@ -27,15 +27,15 @@ public record CoordinationSettings(
   private static final int MAX_PORT = 65_535;
 
   /**
-   * The element {@code <user>}.
+   * A user of the etcd interface: the element {@code <user>}.
    *
    * @param prefix the prefix of the keys that the user may use
-   * @param byCertificate whether the user's name is that of a certificate, and not of an account
-   * @param timedLeases whether the user's leases outlast the fencing of their node
+   * @param byCertificate whether the user logs in by certificate, and not by password
+   * @param timedLeases whether the user's leases end only by time, and not when their node is
+   *     fenced
    */
   public record User(String prefix, boolean byCertificate, boolean timedLeases) {}
 
-  /** The most bytes that keys and leases may occupy. */
   public long maxBytes() {
     return size.maxBytes();
   }
@@ -88,7 +88,7 @@ public record CoordinationSettings(
     return port;
   }
 
-  /** Whether an attribute is {@code other} rather than {@code usual}. Other values throw. */
+  /** Reads an attribute with two allowed values, and returns whether it is {@code other}. */
   private static boolean chooses(
       ConfigurationElement element, String name, String usual, String other)
       throws ConfigurationException {

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The configuration of a node that has only a {@code corosync.conf}, as front ends write it. */
+/**
+ * The settings of a node that has no {@code systole.xml}, but only a {@code corosync.conf}, as
+ * after a setup by one of Pacemaker's front ends.
+ */
 public final class DefaultConfiguration {
 
   /** The path of an installed node's configuration. The file is optional. */
@@ -26,7 +29,7 @@ public final class DefaultConfiguration {
 
   private DefaultConfiguration() {}
 
-  /** The usual configuration of a node on Corosync. */
+  /** The usual content of {@code systole.xml} for a node that runs on Corosync. */
   public static Element of(String cluster, String node) {
     return Element.of("systole", "cluster", cluster, "node", node, "group", "haclient")
         .plus(Element.of("engine", "type", "corosync"))

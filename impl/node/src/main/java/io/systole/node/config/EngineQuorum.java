@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How an engine counts votes, and how long it takes to do so after a node is lost.
+ * The engine's quorum rules, and the delays until it reacts to the loss of a node.
  *
- * @param tieBreakers the node ids for {@code auto_tie_breaker}. In an even split, the first listed
- *     node that was a member gives its half the quorum
+ * @param tieBreakers the node ids for {@code auto_tie_breaker}. If the cluster splits evenly, the
+ *     quorum goes to the half that has the first of these nodes that was a member
  */
 public record EngineQuorum(
     QuorumConfiguration voting, EngineTimes times, ImmutableList<Long> tieBreakers) {
@@ -33,8 +33,8 @@ public record EngineQuorum(
   private static final int DEFAULT_SYNC_MILLIS = 30_000;
 
   /**
-   * The votes and times of JGroups. Its sequencer, if cut off, goes on delivering its own messages
-   * until it notices that it is alone.
+   * The quorum rules and delays of JGroups. A sequencer that is cut off goes on delivering its own
+   * messages until it detects the loss of its peers, so the lag is the detection time.
    */
   public static EngineQuorum embedded(int nodes, int expectedVotes, boolean twoNode) {
     return new EngineQuorum(
@@ -48,8 +48,8 @@ public record EngineQuorum(
   }
 
   /**
-   * The votes and times of Corosync. A node that is cut off delivers no messages, since it lacks
-   * the token. So only a quorum device adds a lag.
+   * The quorum rules and delays of Corosync. A node that is cut off lacks the token, and so stops
+   * delivering messages at once. Therefore the lag is zero, unless there is a quorum device.
    */
   public static EngineQuorum of(CorosyncConf conf) throws CorosyncConf.MalformedException {
     ImmutableSortedMap<String, String> values = conf.values();

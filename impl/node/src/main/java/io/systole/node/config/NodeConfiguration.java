@@ -102,7 +102,7 @@ public record NodeConfiguration(
       this(node, id, ImmutableList.of(address), port);
     }
 
-    /** The address of the first link, or the empty string. */
+    /** The node's first address; empty if it has none. */
     public String address() {
       return addresses.isEmpty() ? "" : addresses.getFirst();
     }
@@ -260,12 +260,11 @@ public record NodeConfiguration(
     return run.resolve(role + ".sock");
   }
 
-  /** This node among the engine's members. */
   public Optional<Member> member() {
     return engine.members().stream().filter(member -> member.node().equals(node)).findFirst();
   }
 
-  /** Whether no other node runs on this machine, as the default run folder suggests. */
+  /** Whether this is the machine's only node. That is assumed if it has the default run folder. */
   public boolean isOnlyNode() {
     return run.equals(DefaultConfiguration.RUN);
   }

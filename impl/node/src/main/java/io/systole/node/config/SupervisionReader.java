@@ -9,10 +9,10 @@ import java.util.Optional;
 /** Reads the element {@code <supervision>} of {@code systole.xml}. */
 final class SupervisionReader {
 
-  /** The least feeds per watchdog timeout, so that one late feed does not reset the node. */
+  /** The watchdog is fed at least this often per timeout, so one late feed resets nothing. */
   private static final int FEEDS_PER_TIMEOUT = 5;
 
-  /** The default ping interval with a watchdog, or with a shortened ping timeout. */
+  /** The default ping interval if there is a watchdog, or if the ping timeout is lowered. */
   private static final Duration URGENT_PINGS = Duration.ofSeconds(1);
 
   private SupervisionReader() {}

@@ -39,13 +39,13 @@ public final class Checkpoints {
   private final Path record;
   private Optional<Written> written = Optional.empty();
 
-  /** The state in which {@code cib.xml} was found. */
+  /** The result of comparing {@code cib.xml} with its recorded digest. */
   public enum Finding {
-    /** The folder does not exist, so nothing is written. */
+    /** The folder of {@code cib.xml} does not exist, so nothing is written. */
     NO_FOLDER,
-    /** The file has a signature, so Pacemaker wrote it. It is left alone. */
+    /** {@code cib.xml.sig} exists, so Pacemaker wrote {@code cib.xml}. It is left alone. */
     SIGNED,
-    /** The file exists, but there is no record of its digest. */
+    /** {@code cib.xml} exists, but no digest has been recorded for it. */
     UNRECORDED,
     UNCHANGED,
     REPLACED,
@@ -84,12 +84,12 @@ public final class Checkpoints {
     return present.equals(NONE) ? Finding.DELETED : Finding.REPLACED;
   }
 
-  /** Records the current {@code cib.xml}, or its absence, as expected and no longer a change. */
+  /** Records the digest of the current {@code cib.xml}, so that it counts as unchanged. */
   public void accept() throws IOException {
     record(ImmutableList.of(digest()));
   }
 
-  /** Writes this CIB to {@code cib.xml}. Returns whether others had changed the old file. */
+  /** Writes the CIB to {@code cib.xml}, and returns the state in which the old file was found. */
   public Finding write(Cib cib) throws IOException {
     if (written.equals(Optional.of(new Written(cib.version(), modified())))) {
       return Finding.UNCHANGED;

@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The first CIB of a cluster that {@code systole cluster setup} has made. The command leaves a
- * marker file in the folder of the node's CIB, and the node's first start removes that file. This
+ * The first CIB of a cluster that {@code systole cluster setup} has made. The command requests this
+ * CIB by a marker file in the node's CIB folder, which the node's first start removes. The first
  * CIB has no term, so the CIB of any running cluster overrules it.
  */
 public final class CibTemplate {
 
-  /** The name of the marker file. */
+  /** The name of the marker file that requests the first CIB. */
   public static final String FILE = "new-cluster";
 
   /** A new cluster's resource defaults. Without stickiness, services move when a node joins. */
@@ -35,8 +35,8 @@ public final class CibTemplate {
           ResourceOption.RESOURCE_STICKINESS, "100", ResourceOption.MONITOR_ON_EVIDENCE, "true");
 
   /**
-   * A new cluster's options. Recovery on evidence is on, since it needs what the setup configures:
-   * the transport knet, and no quorum device.
+   * A new cluster's options. Recovery on evidence is on, because {@code systole cluster setup}
+   * meets its conditions: the transport knet, and no quorum device.
    */
   private static final ImmutableMap<ClusterOption, String> OPTIONS =
       ImmutableMap.of(ClusterOption.RECOVERY_ON_EVIDENCE, "true");
@@ -56,7 +56,7 @@ public final class CibTemplate {
     Files.deleteIfExists(folder.resolve(FILE));
   }
 
-  /** The first CIB's defaults and options, as text for a message. */
+  /** Lists the first CIB's resource defaults and options as {@code name=value}, for display. */
   public static String defaultsInWords() {
     Joiner.MapJoiner pairs = Joiner.on(", ").withKeyValueSeparator('=');
     return pairs.join(words(DEFAULTS, ResourceOption::word))

@@ -51,7 +51,7 @@ public interface Disk {
     /** Truncates the file. This needs no free space on the disk. */
     void empty() throws IOException;
 
-    /** Locks the file until it is closed. Returns false if another holder has it. */
+    /** Locks the file until this handle is closed. Returns false if it is already locked. */
     boolean tryLock() throws IOException;
   }
 }

@@ -23,17 +23,17 @@ import java.util.concurrent.TimeoutException;
 /** The file system of this machine. */
 public final class LocalDisk implements Disk {
 
-  /** The limit of {@link #inTime}. */
+  /** The time limit of {@link #inTime}. */
   public static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  /** Two threads: the next task may arrive before the last one's thread is back in the pool. */
+  /** Two threads, since a task may arrive before the previous task's thread is free again. */
   private static final Executor THREADS = Threads.pool("disk", 2);
 
   private final Duration patience;
 
   /**
-   * Counts down when work that has timed out finally ends. A latch is used because keeping the task
-   * would also keep its result in memory.
+   * Reaches zero when the task that has timed out finally ends. The task itself is not kept,
+   * because it would hold its result in memory.
    */
   private volatile CountDownLatch overdue = new CountDownLatch(0);
 

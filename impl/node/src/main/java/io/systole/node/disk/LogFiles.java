@@ -35,7 +35,7 @@ public final class LogFiles {
 
   private LogFiles() {}
 
-  /** The logs in a folder, each after its older copies. */
+  /** The existing log files in a folder. Each log's rotated copies come first, oldest first. */
   public static List<Path> files(Path folder) {
     return NAMES.stream()
         .flatMap(

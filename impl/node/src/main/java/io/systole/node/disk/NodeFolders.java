@@ -19,7 +19,7 @@ public final class NodeFolders {
 
   public static final String TRACE_SUFFIX = ".ndjson";
 
-  /** The folder of the kept plans, in the state folder. */
+  /** The name of the state folder's subfolder for snapshots, which are the inputs of plans. */
   public static final String PLANS = "plans";
 
   /** The entries that the daemons keep in the state folder. */
@@ -46,8 +46,8 @@ public final class NodeFolders {
   }
 
   /**
-   * Creates a folder for sockets or for agents' files. Everybody may enter it, since its entries
-   * have their own modes. Only the daemons' user may create entries.
+   * Creates a folder for sockets or for agents' files. Only the daemons' user may create files in
+   * the folder. Everybody may enter it, since each file is protected by its own mode.
    */
   public static void makePassable(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
@@ -75,10 +75,10 @@ public final class NodeFolders {
   }
 
   /**
-   * Corrects the permissions in a folder. If it also has other programs' files, as after a mistake
-   * in the configuration, only Systole's files are changed, so that the others stay accessible.
+   * Corrects the permissions in a folder. If the folder also has other programs' files, as after a
+   * mistake in the configuration, only Systole's files are changed.
    *
-   * @param neutral matches entries that are not Systole's, but do not indicate another program
+   * @param neutral matches entries such as {@code lost+found}, which indicate no other program
    */
   private static ImmutableList<String> correct(
       Path folder, Predicate<Path> ours, Predicate<Path> neutral) throws IOException {

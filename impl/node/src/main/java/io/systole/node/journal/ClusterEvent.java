@@ -21,9 +21,9 @@ public sealed interface ClusterEvent {
   /**
    * The configuration has a new version.
    *
-   * @param origin the node that received the request; empty if a replica copied the whole CIB
+   * @param origin the node that received the change; empty if the whole CIB was copied from a peer
    * @param automatic whether the change has only values that the cluster and its agents write
-   * @param omitted the number of objects and settings that the difference leaves out
+   * @param omitted the number of changed objects and settings that {@code difference} leaves out
    */
   record ConfigurationChanged(
       String version,
@@ -50,20 +50,21 @@ public sealed interface ClusterEvent {
       implements ClusterEvent {}
 
   /**
-   * There is evidence that a node has lost its power, so the engine is asked to expel it.
+   * There is evidence that a node has lost its power, so the engine is asked to expel the node.
    *
-   * @param devices the fence devices that report the node off; none if a fencing has just succeeded
+   * @param devices the fence devices that report it off; none if the evidence is a fencing
    * @param silentMillis the time since the node's last heartbeat
    */
   record NodeFoundOff(String node, ImmutableList<String> devices, long silentMillis)
       implements ClusterEvent {}
 
   /**
-   * A node takes part again, after a boot or an orderly stop.
+   * A node takes part again, after a boot or an orderly stop. {@code survivors} and {@code needed}
+   * are filled only if there is a {@code lastRun}.
    *
    * @param lastRun the node's previous run, if that run did not end with an orderly stop
-   * @param survivors with {@code lastRun}: the nodes that still had results from before this start
-   * @param needed with {@code lastRun}: all primitives that the cluster's services need
+   * @param survivors the nodes that kept running while this node was down
+   * @param needed all primitives that the cluster's services need
    */
   record NodeStarted(
       String node,
@@ -74,8 +75,8 @@ public sealed interface ClusterEvent {
       implements ClusterEvent {}
 
   /**
-   * All nodes that still ran were lost. No node records this event: it is derived from the nodes'
-   * next starts.
+   * All running nodes were lost. No node could record this event, so it is derived from the events
+   * of the nodes' next starts.
    *
    * @param lastSign the last time at which a node is known to have run
    */
@@ -90,9 +91,9 @@ public sealed interface ClusterEvent {
    *
    * @param expected whether the node was shut down or fenced before
    * @param quorate whether the remaining nodes have quorum
-   * @param detectionMillis the longest time that the engine needs to notice a loss
-   * @param epoch the epoch in which the node left, or 0. View ids restart when all nodes have
-   *     stopped
+   * @param detectionMillis the longest time that the engine needs to notice a lost node
+   * @param epoch the epoch in which the node left, or 0. It keeps the event's id unique, because
+   *     view ids restart when all nodes have stopped
    */
   record NodeLeft(
       String view,
@@ -118,7 +119,7 @@ public sealed interface ClusterEvent {
   /**
    * An operation has ended, or the result of a recurring operation has changed.
    *
-   * @param interrupted the resource, if this result means that it stops working for its service
+   * @param interrupted lists the resource if it has stopped working although its service needs it
    */
   record OperationEnded(
       String resource,
@@ -148,7 +149,7 @@ public sealed interface ClusterEvent {
   /** The failure of a resource was cleaned up, or has expired. */
   record FailureCleared(String resource, String service, String node) implements ClusterEvent {}
 
-  /** The coordinator has asked for a fencing. */
+  /** The DC has requested a fencing. */
   record FencingRequested(String target, String action) implements ClusterEvent {}
 
   /**
@@ -186,11 +187,11 @@ public sealed interface ClusterEvent {
   /** A daemon has logged a warning or an error. */
   record ProblemLogged(boolean severe, String message) implements ClusterEvent {}
 
-  /** Earlier events are missing, because the disk failed or was too slow. */
+  /** The journal lacks {@code count} earlier events, because the disk failed or was too slow. */
   record EventsDropped(long count) implements ClusterEvent {}
 
   /**
-   * A primitive that has stopped working, although its service needs it.
+   * A primitive resource has stopped working, although the service that contains it needs it.
    *
    * @param promoted whether the service needs a promoted instance
    */
@@ -207,11 +208,11 @@ public sealed interface ClusterEvent {
       boolean failed, int code, int status, long tookMillis, String reason, String output) {}
 
   /**
-   * The call of an agent that produced a result.
+   * Identifies the agent call that produced an operation's result.
    *
    * @param id the call's id, equal on all nodes; empty if an older version has recorded the result
    * @param round the phase of a notification, such as {@code pre-promote}
-   * @param copied whether the recording node learned the result from the CIB, and thus late
+   * @param copied whether the recording node learned the result only later, from the CIB
    */
   record Call(String id, String round, boolean copied) {
 
@@ -219,13 +220,13 @@ public sealed interface ClusterEvent {
   }
 
   /**
-   * The facts that the scheduler had for a decision.
+   * The facts on which the scheduler based a decision about a resource or a node.
    *
    * @param planned when the plan was made
-   * @param family the resource that names the decided resource's family; empty for a node
+   * @param family the id of a resource that represents the subject's family; empty for a node
    * @param owed whether the ledger had duties of an earlier plan for that family
-   * @param steps the operations that carry the decision out, unless they have begun
-   * @param news the changes since the previous plan; none if earlier duties bind the family
+   * @param steps the operations that carry the decision out and have not begun yet
+   * @param news the changes since the previous plan; none if earlier duties dictate the decision
    */
   record Basis(
       Instant planned, String family, boolean owed, ImmutableList<Step> steps, News news) {}
@@ -233,9 +234,9 @@ public sealed interface ClusterEvent {
   record Step(String operation, String node) {}
 
   /**
-   * The changes in the cluster since the previous plan. Each list has the names of nodes.
+   * The changes in the cluster since the previous plan. Each list names the affected nodes.
    *
-   * @param earlierVersion the previous configuration's version; empty for a scheduler's first plan
+   * @param earlierVersion the configuration's version at the previous plan; empty if there was none
    * @param cleared the nodes on which a fail count was cleared
    */
   record News(
@@ -259,10 +260,10 @@ public sealed interface ClusterEvent {
   }
 
   /**
-   * A run of a node that ended without an orderly stop.
+   * A node's previous run, which ended without an orderly stop.
    *
    * @param lastSign the last time at which the node is known to have run
-   * @param epoch the term of the CIB that the node had stored
+   * @param epoch the term of the CIB on the node's disk
    */
   record LastRun(Instant lastSign, long epoch) {}
 
@@ -273,7 +274,7 @@ public sealed interface ClusterEvent {
     REVERTED,
     /** The change is not reverted, because the configuration was changed again after it. */
     SUPERSEDED,
-    /** The change is not reverted, because no node has the configuration from before it. */
+    /** The change is not reverted, because no node has the previous configuration. */
     NO_HISTORY
   }
 }

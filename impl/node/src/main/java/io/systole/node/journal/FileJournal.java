@@ -43,7 +43,7 @@ public final class FileJournal implements EventJournal {
   private final ThreadPoolExecutor encoder = thread("journal");
   private final ThreadPoolExecutor writer = thread("journal-disk");
 
-  /** The lines that wait for the disk. The builder is its own lock. */
+  /** The lines that are not yet written to the disk. Synchronize on this builder to use it. */
   private final StringBuilder waiting = new StringBuilder();
 
   private volatile boolean closed;
@@ -52,7 +52,7 @@ public final class FileJournal implements EventJournal {
   private boolean mayBeTorn = true;
   private boolean failing;
 
-  /** Stores whole lines. */
+  /** Appends complete lines to the journal's file. */
   @FunctionalInterface
   interface Appender {
     void append(String lines) throws IOException;
@@ -119,7 +119,7 @@ public final class FileJournal implements EventJournal {
         events.get().forEach(event -> enqueue(line(time, event)));
       }
     } catch (RuntimeException | StackOverflowError e) {
-      // Not logged as a warning, since each warning is recorded as another event.
+      // Do not log a warning, because the journal records each warning as another event.
       log.log(Level.INFO, "an event is missing in the journal: " + e, e);
       dropped.incrementAndGet();
     }

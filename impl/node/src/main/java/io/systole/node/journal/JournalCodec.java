@@ -25,12 +25,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Converts entries to and from the XML that files and messages have. Other versions read it, so
- * names may be added but not changed.
+ * Converts journal entries to and from XML, for files and messages. Other versions of Systole read
+ * this XML, so tags and attributes may be added but not renamed.
  */
 public final class JournalCodec {
 
-  /** The tag of a result seen in the CIB. Older versions skip it, and so don't count it twice. */
+  /**
+   * The tag of an operation's result that was learned from the CIB. Older versions skip this tag,
+   * and so don't count the result twice.
+   */
   private static final String COPY = "operation-seen";
 
   private static final String TOLERATED = "failure-tolerated";
@@ -47,7 +50,7 @@ public final class JournalCodec {
         .build();
   }
 
-  /** Returns empty for a damaged entry, and for an event that only a later version knows. */
+  /** Parses an entry; empty if it is damaged, or has an event that only a later version knows. */
   public static Optional<JournalEntry> read(Element entry) {
     Fields in = new Fields(entry);
     try {

@@ -29,7 +29,7 @@ import java.util.PriorityQueue;
  */
 public final class JournalFiles {
 
-  /** The folder's name in the state folder. */
+  /** The name of the journal's folder within the node's state folder. */
   public static final String FOLDER = "journal";
 
   /** A file that reaches this size is rotated: it replaces the {@code .old} file. */

@@ -21,7 +21,7 @@ public final class AgentSecrets {
   /** Secrets below this length are hidden only as whole words, to keep the text readable. */
   private static final int SHORTEST_PART = 4;
 
-  /** The characters at which a shell splits a value, or which its trace escapes. */
+  /** The characters at which a shell splits a secret, or which it escapes in a trace. */
   private static final Pattern BETWEEN_PARTS = Pattern.compile("[\\s'\"\\\\\\p{Cntrl}\\P{ASCII}]+");
 
   private static final String ESCAPED = "\007\b\033\f\r\t\013'\\";
@@ -34,7 +34,7 @@ public final class AgentSecrets {
   }
 
   /**
-   * The values that {@code cibsecret} keeps, and those that {@link SecretRule} finds.
+   * Collects an agent's secrets: values stored by {@code cibsecret} or found by {@link SecretRule}.
    *
    * @param configured the parameters as the CIB has them
    * @param given the parameters as the agent receives them
@@ -67,8 +67,8 @@ public final class AgentSecrets {
   }
 
   /**
-   * Hides secrets in command lines, even if a shell has split or quoted them. It also hides text
-   * that looks like a secret, although the agent was not given it.
+   * Hides the agent's secrets in command lines, even if a shell has split or quoted them. Any other
+   * text that looks like a secret is hidden too.
    */
   public String hiddenInCommands(String text) {
     ImmutableList<String> forms =
@@ -104,7 +104,7 @@ public final class AgentSecrets {
                 result.took()));
   }
 
-  /** The value as bash traces it after it has split it into words. */
+  /** A secret as it appears in a trace of bash: split into words, each quoted if necessary. */
   private static String quotedWords(String value) {
     return Splitter.on(CharMatcher.whitespace())
         .omitEmptyStrings()
@@ -119,7 +119,7 @@ public final class AgentSecrets {
         : "$'" + escaped(word) + "'";
   }
 
-  /** The value as bash writes it in {@code $'...'}, in the C locale. */
+  /** A secret with the escapes that bash writes inside {@code $'...'} in the C locale. */
   private static String escaped(String value) {
     StringBuilder text = new StringBuilder();
     for (byte one : value.getBytes(StandardCharsets.UTF_8)) {
@@ -139,13 +139,13 @@ public final class AgentSecrets {
     if (values.isEmpty()) {
       return output;
     }
-    // If the output's start was cut off, it may begin with part of a secret. Drop that much.
+    // Truncated output may begin inside a secret, so drop the length of the longest secret.
     String hidden = hiddenIn(output.text());
     int from = output.dropped() > 0 ? Math.min(hidden.length(), values.getFirst().length()) : 0;
     return new Output(hidden.substring(from), output.dropped() + from);
   }
 
-  /** The text without these secrets. */
+  /** Replaces each of the agent's secrets in {@code text} with a placeholder. */
   public String hiddenIn(String text) {
     if (text.isEmpty() || values.isEmpty()) {
       return text;

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public final class FallbackFileCache implements Secrets.Reader {
 
-  /** Beyond this number, the file that was read longest ago is forgotten. */
+  /** The most cached files. With more, the file that was read longest ago is evicted. */
   private static final int MAX_FILES = 30_000;
 
   private final Disk disk = new LocalDisk();

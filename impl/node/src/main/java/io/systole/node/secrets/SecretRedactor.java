@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Replaces secrets with {@link SecretNames#HIDDEN} before a value is shown to people. It applies
- * {@link SecretRule} to messages and changes. If a change omits the name of an {@code <nvpair>},
- * the pair's value counts as a secret.
+ * Replaces secrets with {@link SecretNames#HIDDEN} before a value is shown to people. This class
+ * applies {@link SecretRule} to messages and CIB changes. If a change sets the value of an {@code
+ * <nvpair>} without giving its name, the value is hidden to be safe.
  */
 public final class SecretRedactor {
 
@@ -67,7 +67,7 @@ public final class SecretRedactor {
         .orElse(element.is(PAIR) && element.has(VALUE));
   }
 
-  /** Hides an element's secrets. With {@code secret}, every value in it counts as one. */
+  /** Hides an element's secrets. If {@code secret} is true, all values in it are hidden. */
   private static Element element(Element element, boolean secret) {
     boolean here = secret || isSecretPair(element) || isSecretChange(element);
     Element shown =

@@ -84,7 +84,7 @@ public final class Secrets implements SecretSource {
     return folder;
   }
 
-  /** The value, whether its digest is right or not; empty if there is none. */
+  /** Returns a secret's value, even if its digest does not match; empty if it is not stored. */
   public Optional<String> get(String resource, String parameter) throws SecretException {
     return read(resource, parameter).map(Stored::value);
   }
@@ -104,8 +104,8 @@ public final class Secrets implements SecretSource {
   private record Stored(String value, boolean intact) {}
 
   /**
-   * Reads a value and checks its digest. It reads digests before and after the value, so that one
-   * of them matches even during a concurrent {@link #set}.
+   * Reads a secret and checks its digest. The digest file is read both before and after the value,
+   * so that a matching digest is found even during a concurrent {@link #set}.
    */
   private Optional<Stored> read(String resource, String parameter) throws SecretException {
     try {
@@ -161,8 +161,8 @@ public final class Secrets implements SecretSource {
   }
 
   /**
-   * Stores a value on disk, readable only by this user. The new digest has a temporary name until
-   * the value is replaced, so that a value always has its digest, for readers and after a crash.
+   * Stores a secret on disk, readable only by this user. The new digest is first written under a
+   * temporary name. So the value always has a matching digest, even after a crash.
    */
   public void set(String resource, String parameter, String value) throws SecretException {
     try {
@@ -205,7 +205,7 @@ public final class Secrets implements SecretSource {
     return ofResource(resource).resolve(checkedName(parameter));
   }
 
-  /** Returns the name of a resource or parameter. Fails if it is no safe file name. */
+  /** Returns {@code name}, or throws if it is not safe to use as a file name. */
   public static String checkedName(String name) throws SecretException {
     if (!name.matches(NAME)) {
       throw new SecretException("'" + name + "' can't be the name of a secret's file");

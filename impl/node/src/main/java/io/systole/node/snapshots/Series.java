@@ -12,7 +12,7 @@ public enum Series {
   WARNING("pe-warn", ClusterOption.PE_WARN_SERIES_MAX),
   /** The input of a plan that has actions, and is neither an error nor a warning. */
   INPUT("pe-input", ClusterOption.PE_INPUT_SERIES_MAX),
-  /** The CIB of any node after a change. */
+  /** The CIB after a change, without a plan. Every node keeps such snapshots. */
   STATE("state", ClusterOption.PE_INPUT_SERIES_MAX);
 
   private final String word;

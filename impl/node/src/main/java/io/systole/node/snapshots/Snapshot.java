@@ -7,8 +7,8 @@ import io.systole.xml.Element;
 public record Snapshot(Summary summary, Element cib) {
 
   /**
-   * The part of a snapshot that can be read without its CIB. A "state" is a snapshot without a
-   * plan.
+   * The summary of a snapshot, which can be read without its CIB. A "state" is a snapshot that has
+   * no plan.
    *
    * @param nowSeconds the time at which the plan evaluated rules, since 1970
    * @param version the version of the CIB
@@ -16,8 +16,8 @@ public record Snapshot(Summary summary, Element cib) {
    * @param members the nodes that the CIB counts as members
    * @param graph the digest of the transition graph; empty for a state
    * @param decisions the plan's decisions; none for a state
-   * @param omitted the number of further decisions, which a list of snapshots leaves out
-   * @param ages the ages of failures; none for a state, where the ages follow from the dates
+   * @param omitted the number of decisions that were left out to shorten this summary
+   * @param ages the ages of failures; none for a state, where the CIB's dates give the ages
    */
   public record Summary(
       long nowSeconds,
@@ -44,16 +44,16 @@ public record Snapshot(Summary summary, Element cib) {
   }
 
   /**
-   * A change of a resource, or the fencing of a node.
+   * A plan's decision to change a resource, or to fence a node.
    *
    * @param text the decision as {@code systole plan} prints it
    * @param subjects the resource and its enclosing resources, or the node
-   * @param goal the node and role after the change; empty if the resource has both already. A later
-   *     plan that finishes the change has the same goal
+   * @param goal the resource's node and role after the change; empty if neither changes. A later
+   *     plan that finishes the same change has the same goal
    */
   public record Decision(String text, ImmutableList<String> subjects, String goal) {
 
-    /** The {@code goal} of a decision to fence a node. */
+    /** The value of {@code goal} if the decision is to fence a node. */
     public static final String FENCED = "fenced";
 
     public boolean isFencing() {

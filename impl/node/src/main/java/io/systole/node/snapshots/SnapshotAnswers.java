@@ -45,7 +45,7 @@ public final class SnapshotAnswers {
         .build();
   }
 
-  /** The bytes in the answer to a question for a piece of a file. */
+  /** Extracts the bytes of a snapshot file from the answer to {@code pieceQuestion}. */
   public static byte[] bytesOf(Element piece) throws IOException {
     try {
       return Base64.getDecoder().decode(piece.attribute("data", ""));
@@ -54,7 +54,7 @@ public final class SnapshotAnswers {
     }
   }
 
-  /** Answers a question for a list or for a piece of a file. May block on the disk. */
+  /** Answers a request for a list of snapshots, or for a piece of a snapshot file. May block. */
   public Element answer(Element question) throws IOException {
     return switch (question.name()) {
       case SnapshotQuery.TAG -> page(SnapshotQuery.of(question)).toXml();
@@ -102,7 +102,7 @@ public final class SnapshotAnswers {
     return draft.page(Optional.empty());
   }
 
-  /** A page whose files are still being read. */
+  /** Collects the entries of one page while the snapshot files are read. */
   private final class PageDraft {
     final List<SnapshotPage.Entry> entries = new ArrayList<>();
     private final List<SnapshotName> damaged = new ArrayList<>();

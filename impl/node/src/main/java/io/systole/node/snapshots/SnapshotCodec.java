@@ -54,7 +54,7 @@ public final class SnapshotCodec {
     }
   }
 
-  /** Unpacks only the first line. */
+  /** Reads only a snapshot's summary, which is the file's first line. */
   static Snapshot.Summary summary(byte[] packed) throws IOException {
     try (InputStream in = open(packed)) {
       return firstLine(in);

@@ -14,14 +14,14 @@ import java.util.List;
 
 /**
  * The snapshot files of a node. Each method may block. The scheduler and the controller both add
- * files. They need no lock, since they add different series and a deletion may be repeated.
+ * files, without a lock: they add different series, and deleting a file twice is harmless.
  *
- * <p>A file is written under its final name. If a power loss truncates it, its size differs from
- * the size in its name, or its checksum is wrong, and readers skip it.
+ * <p>A file is written under its final name. If a power loss truncates the file, readers skip it,
+ * because its size differs from the size in its name, or its checksum is wrong.
  */
 public final class SnapshotFiles {
 
-  /** The folder's name in the state folder. */
+  /** The name of the snapshots' folder within the node's state folder. */
   public static final String FOLDER = NodeFolders.PLANS;
 
   /** The most disk space that all snapshots take together. */
@@ -30,7 +30,7 @@ public final class SnapshotFiles {
   /** No snapshot may use this last free space of the disk, because the CIB needs it. */
   static final long RESERVE_BYTES = 64L << 20;
 
-  /** File sizes are rounded up to whole blocks, which also limits the number of files. */
+  /** Each file counts as whole blocks, so the space limit also limits the number of files. */
   private static final int BLOCK_BYTES = 4096;
 
   private static final Comparator<SnapshotName> BY_NUMBER =
@@ -71,7 +71,7 @@ public final class SnapshotFiles {
     return packed;
   }
 
-  /** Adds a file, and deletes the oldest ones beyond the limits. */
+  /** Adds a snapshot, and deletes the oldest snapshots if there are too many or too large. */
   public void add(Series series, long millis, byte[] packed, OptionValues options)
       throws IOException {
     FileLayer files = disk.folder(folder);

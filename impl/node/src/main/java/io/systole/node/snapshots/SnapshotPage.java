@@ -16,7 +16,7 @@ import java.util.Optional;
 public record SnapshotPage(
     ImmutableList<Entry> entries, ImmutableList<SnapshotName> damaged, Optional<Long> restMillis) {
 
-  /** A file with its shortened summary. */
+  /** A snapshot's file name, and its summary as shortened for a list. */
   public record Entry(SnapshotName name, Snapshot.Summary summary) {
 
     Element toXml() {

@@ -1,4 +1,4 @@
-/** Snapshots of a node's CIB, as inputs of plans or as states: their format and their files. */
+/** The format and the files of snapshots: copies of the CIB, with or without a plan. */
 @NullMarked
 package io.systole.node.snapshots;
 

@@ -23,13 +23,13 @@ public record ValidationCall(
 
   public static final String ACTION = "validate-all";
 
-  /** The tag of the request to an executor. */
+  /** The XML tag of one call, which is sent to an executor. */
   public static final String TAG = "validate";
 
-  /** The tag of the question to all controllers. Its children are calls. */
+  /** The XML tag of the list of calls that is sent to all controllers. */
   public static final String QUESTION = "validations";
 
-  /** The tag of the request that has one controller send that question to all. */
+  /** The XML tag of the request that has the local controller send a list of calls to all nodes. */
   public static final String REQUEST = "ask-agents";
 
   /** The most calls in one question. */

@@ -16,7 +16,7 @@ public record ValidationResult(Optional<Integer> exitCode, String reason) {
 
   public static final String TAG = "validated";
 
-  /** The tag of a node's answer. It has one result per call of that node, in the calls' order. */
+  /** The XML tag of a node's results: one for each of that node's calls, in the same order. */
   public static final String ANSWER = "validation-results";
 
   /** Reasons are cut to this length, since all results share one message among the controllers. */
