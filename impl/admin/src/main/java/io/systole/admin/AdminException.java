@@ -2,12 +2,12 @@ package io.systole.admin;
 
 import java.util.Collection;
 
-/** A question or action has failed. It has a kind, a problem (its message) and a remedy. */
+/** A question or action has failed. The failure has a kind, a message and a remedy. */
 public class AdminException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  /** Each kind has an exit status of the same name. */
+  /** The kinds of failure. A command that fails exits with the status of the same name. */
   public enum Kind {
     ERROR,
     /** A value is wrong. */

@@ -19,9 +19,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * Sends one CIB change, and waits if the nodes must first agree on one CIB or begin a term. An
- * agent's change waits for as long as its operation runs, and pauses that operation's timeout. Any
- * other change waits for the fencing that is under way. See docs/adr/0040.
+ * Sends one CIB change, and waits if the nodes must first agree on one CIB or begin a term. If an
+ * agent makes the change, the wait lasts as long as the agent's operation runs, and the operation's
+ * timeout is paused. Other callers wait for the running fencing. See docs/adr/0040.
  */
 final class ChangeSender implements AutoCloseable {
 
@@ -31,10 +31,13 @@ final class ChangeSender implements AutoCloseable {
   private static final String UNKNOWN_OUTCOME = "unknown-outcome";
   private static final int MAX_TRIES = 5;
 
-  /** How long a change that awaits a fencing waits at first. A pending fencing extends it. */
+  /** How long a change waits for a fencing, unless a fencing is still pending at that time. */
   private static final Duration FENCING = Duration.ofSeconds(45);
 
-  /** The step by which the wait is extended. A term begins within this time after a fencing. */
+  /**
+   * The step by which the wait for a fencing is extended. A new term begins within this time after
+   * the fencing.
+   */
   private static final Duration FURTHER = Duration.ofSeconds(5);
 
   private final ClusterClient client;
@@ -51,7 +54,7 @@ final class ChangeSender implements AutoCloseable {
   private boolean held;
   private long deadline = System.nanoTime() + ClusterClient.AGREEMENT.toNanos();
 
-  /** The ids of the fencings that have been pending ever since {@link #FENCING} ran out. */
+  /** The ids of the fencings that were pending when {@link #FENCING} ran out, and still are. */
   private Optional<Set<String>> fencings = Optional.empty();
 
   /**
@@ -99,7 +102,10 @@ final class ChangeSender implements AutoCloseable {
     return send(change, ImmutableSet.of(NOT_SYNCHRONISED, UNKNOWN_OUTCOME));
   }
 
-  /** Asks the CIB manager whether the last change was made. Older versions refuse to answer. */
+  /**
+   * Asks the CIB manager whether the last change was made. Throws {@code doubt} if the question
+   * fails, as it does with an older CIB manager.
+   */
   private Element outcome(IpcException doubt) throws AdminException, IpcException {
     try {
       return send(Element.of("change-outcome"), ImmutableSet.of(NOT_SYNCHRONISED));
@@ -126,7 +132,8 @@ final class ChangeSender implements AutoCloseable {
       } catch (IpcException e) {
         String code = ClusterClient.code(e);
         if (code.equals("bad-request") && !named.equals(plain)) {
-          // A remote node's host may run an older version, which refuses author and operation.
+          // A remote node's host may run an older version, which refuses the attributes "author"
+          // and "operation". Retry without them.
           named = named.has(CibEditCodec.AUTHOR) ? named.without(CibEditCodec.AUTHOR) : plain;
           continue;
         }
@@ -158,7 +165,7 @@ final class ChangeSender implements AutoCloseable {
               });
       return Optional.of(paused.attribute("operation", "") + " of " + settings.resource());
     } catch (IpcException e) {
-      // The caller is a service that has inherited its agent's variables, or an agent run by hand.
+      // No operation runs: the caller inherited an agent's variables, or is an agent run by hand.
       return Optional.empty();
     }
   }
@@ -174,10 +181,10 @@ final class ChangeSender implements AutoCloseable {
     settings.notices().accept("Waiting up to " + limit.toSeconds() + " s: " + reason + ".");
   }
 
-  /** Waits for the end of another round. Returns whether the request should be sent again. */
+  /** Waits until the nodes agree on a CIB again. Returns whether to send the request again. */
   private boolean awaitRound() throws AdminException {
     if (!subscribed) {
-      // The first event is the current state, which may already belong to a later round.
+      // The subscription's first event may already report the end of the awaited round.
       subscribed = true;
       aside.subscribe(
           "cib", Element.of("subscribe", "patches", "true"), this::received, news::release);
@@ -209,7 +216,7 @@ final class ChangeSender implements AutoCloseable {
     }
   }
 
-  /** Extends the wait while a fencing runs, and once after it. Returns whether it did. */
+  /** Extends the deadline during a fencing, and once after its end. Returns whether it did. */
   private boolean extend() {
     if (!held || settings.timeout().isPresent() || fencings.filter(Set::isEmpty).isPresent()) {
       return false;

@@ -50,9 +50,6 @@ public final class ClusterClient implements AutoCloseable {
   /** Some agents set attributes in {@code validate-all}. In a preview that must have no effect. */
   private boolean inPreview;
 
-  /**
-   * @param run the folder in which the daemons' sockets lie
-   */
   public ClusterClient(Path run) {
     this(run, "tool");
   }
@@ -208,7 +205,7 @@ public final class ClusterClient implements AutoCloseable {
     return request("fencer", Element.of("fence-history"));
   }
 
-  /** Returns the fencings that are still valid. A fencer of an older release reports none. */
+  /** Asks the fencer for its {@code valid-fencings}. An older fencer yields an empty list. */
   public Element fencingAges() throws AdminException {
     try {
       return client("fencer").request(Element.of("valid-fencings"));
@@ -246,8 +243,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Sends an attribute update. For an agent it only queues the update, because after the loss of a
-   * node the delivery can take longer than the agent's timeout.
+   * Sends an attribute update. If the caller is an agent, the update is only queued: after the loss
+   * of a node, waiting for the delivery could exceed the agent's timeout.
    */
   private void update(Element attribute) throws AdminException {
     try {
@@ -361,7 +358,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** The processes of the node. */
+  /** The supervisor's report on the processes of the node. */
   public Element supervisorState() throws AdminException {
     return request("supervisor", Element.of("supervisor-state"));
   }

@@ -9,7 +9,7 @@ public interface ClusterWait {
   /** Waits, and returns the first CIB that shows the wanted state. */
   Element on(ClusterClient cluster, Observer observer) throws AdminException;
 
-  /** Receives the CIB during a wait: each new version that does not end it, and every second. */
+  /** Receives each new CIB that does not end the wait, and the current CIB once a second. */
   @FunctionalInterface
   interface Observer {
     void see(Element cib) throws AdminException;

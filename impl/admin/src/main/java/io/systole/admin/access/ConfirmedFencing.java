@@ -27,7 +27,7 @@ public final class ConfirmedFencing {
     }
   }
 
-  /** Waits for the fencer's event with this id. It just returns on a timeout or a disconnect. */
+  /** Waits for the fencer's event with the id {@code wanted}, a timeout, or a disconnect. */
   private static void awaitId(BlockingQueue<String> known, String wanted) {
     long deadline = System.nanoTime() + ClusterClient.AGREEMENT.toNanos();
     try {

@@ -36,9 +36,7 @@ public final class FileCib implements CibAccess {
   private final Path file;
   private final String user;
 
-  /**
-   * @param user the user whose rights count unless a request names one; empty for all rights
-   */
+  /** @param user the user whose rights count unless a request names one; empty for all rights */
   public FileCib(Path file, String user) {
     this.file = file;
     this.user = user;
@@ -60,7 +58,8 @@ public final class FileCib implements CibAccess {
                         "Ask an administrator for the right (section acls)."));
     try {
       Element answer = CibQuery.answer(seen, query, XmlLimits.FILE);
-      // Reading the user's part as a CIB has added a version and all sections. Omit them.
+      // Omit the version and the empty sections that were added to make a valid CIB of the user's
+      // part.
       return acl.isPresent() && answer.equals(seen.root())
           ? acl.get().visible(cib.root()).orElse(answer)
           : answer;
@@ -107,8 +106,8 @@ public final class FileCib implements CibAccess {
 
   /**
    * Sets the version as Pacemaker does: a change of only the attributes of {@code <cib>} raises
-   * {@code num_updates}, not {@code epoch}. A cluster cannot do so, because it stores only changes
-   * that raise {@code epoch}.
+   * {@code num_updates}, not {@code epoch}. This applies only to files, because a cluster stores
+   * only changes that raise {@code epoch}.
    */
   private static Element counted(Cib before, EditResult.Applied applied, Element change) {
     Cib after = applied.cib();
@@ -129,8 +128,8 @@ public final class FileCib implements CibAccess {
   }
 
   /**
-   * Makes a change that replaces the whole CIB replace the status section too. A running cluster
-   * would keep its status, but a file has no live status to keep.
+   * Extends an edit that replaces the whole CIB, so that the status section is replaced too. A
+   * running cluster would keep its status, but a file has no live status to keep.
    */
   private static Element withStatus(Element change) {
     Element.Builder all = change.toBuilder();

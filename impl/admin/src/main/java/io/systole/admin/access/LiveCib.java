@@ -77,7 +77,7 @@ public record LiveCib(ClusterClient cluster, String user, ChangeAdvice advice)
   @Override
   public void setTransient(String node, String name, Optional<String> value) throws AdminException {
     if (!user.isEmpty()) {
-      // The attribute manager knows only this process's user, so a dry run checks the rights.
+      // The attribute manager would not apply this user's rights, so check them by a dry run.
       Element edit =
           CibFragments.transientAttribute(
               cluster.query(""), node, name, value.or(() -> Optional.of("")));

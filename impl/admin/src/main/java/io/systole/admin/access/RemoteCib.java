@@ -29,8 +29,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The CIB of the cluster that {@code CIB_server} and {@code CIB_port} name. The protocol has no
- * change of several edits, so a change is sent as one patchset.
+ * The CIB of the cluster that {@code CIB_server} and {@code CIB_port} name. The server's protocol
+ * cannot apply several edits atomically, so each change is sent as one patchset.
  */
 public record RemoteCib(UnaryOperator<String> environment) implements CibAccess {
   /** The most attempts at a change while concurrent changes make its patchset outdated. */
@@ -117,7 +117,8 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
         };
     if (!change.dryRun() && !after.equals(before)) {
       Element diff = PatchCodec.write(Patchset.between(before, after));
-      // The server may report an older schema than it has, so omit the full new <cib> tag.
+      // Omit the new <cib> tag: it repeats the schema that the server reported, which may be older
+      // than the server's real schema.
       List<Element> changes =
           diff.children().stream()
               .map(one ->

@@ -151,8 +151,8 @@ public class Session implements AutoCloseable {
   }
 
   /**
-   * This node's daemons, also while a copy of the CIB is in use. Front ends such as pcs need the
-   * daemons then, to read the original of a shadow copy and to ask about membership.
+   * A client for this node's daemons, even if the environment names a copy of the CIB. Front ends
+   * such as pcs read the original of a shadow copy and ask about membership while they use a copy.
    */
   public ClusterClient daemons() throws AdminException {
     if (!environment(CibAccess.PORT_VARIABLE).isEmpty()) {

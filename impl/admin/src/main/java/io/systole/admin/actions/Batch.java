@@ -38,11 +38,11 @@ public record Batch(List<Action<?>> edits, Duration limit) implements Action<Cib
     }
     Element before = target.cib();
     Sum sum = sum(target, before);
-    // Edits that undo each other can leave an empty set, which the preview would not show.
+    // Edits that undo each other can leave an empty attribute set that no preview shows.
     Element after = ConfigurationDiff.between(before, sum.cib()).isEmpty() ? before : sum.cib();
     Action<CibVersion> atOnce =
         own -> own.applyIfUnchanged(ConfigurationEdits.between(own.cib(), after));
-    // An edit may ask where a resource runs, so it gets the status from before the stop.
+    // Give the edits the status from before the stop: they may look up where a resource runs.
     ChangeStep.Rewrite afterStop =
         cib -> {
           Element edited = withStatusOf(cib, sum(target, withStatusOf(before, cib)).cib());
@@ -127,7 +127,7 @@ public record Batch(List<Action<?>> edits, Duration limit) implements Action<Cib
     }
   }
 
-  /** Whether the steps are a stop and then an edit. A restart has no edit. */
+  /** Whether the steps stop resources and then edit the configuration, unlike a restart. */
   private static boolean stopsFirst(List<ChangeStep> steps) {
     return steps.size() == 3
         && steps.getFirst() instanceof ChangeStep.Hold

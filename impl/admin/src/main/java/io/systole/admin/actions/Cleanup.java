@@ -50,7 +50,6 @@ public final class Cleanup {
    */
   public record Cleaned(List<String> resources, List<String> nodes, int attributes) {
 
-    /** A line per resource and node. */
     public List<String> lines() {
       return nodes.stream()
           .flatMap(node -> resources.stream().map(id -> "Cleaned up " + id + " on " + node))
@@ -63,7 +62,10 @@ public final class Cleanup {
   /** The ids of the selected resources, as histories and fail counts spell them. */
   private final Set<String> ids = new TreeSet<>();
 
-  /** The ids of deleted resources that still run. Their failures are counted, but kept. */
+  /**
+   * The ids of deleted resources that still run. {@code count} includes their failures, but a
+   * clean-up does not remove these failures.
+   */
   private final Set<String> protectedIds = new TreeSet<>();
 
   private final Optional<String> operation;
@@ -143,7 +145,7 @@ public final class Cleanup {
         : List.of(Running.node(cluster, node.get()));
   }
 
-  /** The online nodes that need no fencing, judged from the whole CIB with its hidden options. */
+  /** The online nodes that need no fencing. Options hidden from the user count too. */
   private static List<Node> soundNodes(Target target, ClusterState cluster) throws AdminException {
     Optional<ClusterStatus> real =
         target.session().cib().askIfRestricted(new ClusterStatus.Summary());
@@ -269,7 +271,10 @@ public final class Cleanup {
     return isOf(ids, key);
   }
 
-  /** Older Pacemaker versions add an instance number to the key even for an anonymous clone. */
+  /**
+   * Whether a fail count belongs to one of the resources and to the selected operation. Older
+   * Pacemaker versions add an instance number to the key even for an anonymous clone.
+   */
   private boolean isOf(Set<String> resources, FailCountKey key) {
     String anonymous = key.resource().replaceFirst(":\\d+$", "");
     return (resources.contains(key.resource()) || resources.contains(anonymous))

@@ -60,6 +60,8 @@ public record EditAfterStop(ConfigurationEdit edit, boolean force, Duration limi
   record Manner(boolean force, boolean deletes, Duration limit) {}
 
   /**
+   * Stops the resources that {@code edit} removes, and then makes the edit.
+   *
    * @param atOnce the action that makes the edit if nothing has to stop
    */
   static CibVersion perform(
@@ -154,8 +156,9 @@ public record EditAfterStop(ConfigurationEdit edit, boolean force, Duration limi
   }
 
   /**
-   * The members that the edit removes from the group of {@code member}. Empty unless they are the
-   * group's last members, others remain, and an ordering waits for the group or its clone.
+   * The ids in {@code gone} that belong to the group of {@code member}. The list is empty unless
+   * these members are at the end of the group, the group keeps other members, and an ordering waits
+   * for the group or its clone.
    */
   private static List<String> awaitedTail(ClusterState cluster, Resource member, Set<String> gone) {
     Resource group = member.parent();

@@ -38,7 +38,7 @@ public final class FailureControl {
     };
   }
 
-  /** Ends the pause that a command has begun. */
+  /** Ends a pause of the resource's monitors. */
   public static Action<String> resumeMonitors(String id) {
     return ResourceControl.setMeta(id, UNTIL, "");
   }

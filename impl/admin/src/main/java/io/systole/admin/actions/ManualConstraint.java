@@ -42,7 +42,8 @@ public record ManualConstraint(
     }
     boolean replaces = isThere(cib, id());
     if (replaces && !ban && !access.isLive()) {
-      // Delete, then create, as Pacemaker does. A live cluster would act on the deletion alone.
+      // In a file, delete and then create, as Pacemaker does. A live cluster would react to the
+      // deletion before the new constraint exists.
       access.edit(removal(id()));
       replaces = false;
     }

@@ -21,14 +21,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The promotion scores of one primitive on the two nodes of a switchover. Some agents set a score
- * once and never change it, so the role would return to the node with the higher score.
+ * The promotion scores of one primitive on the two nodes of a switchover. Some agents never update
+ * a score, so without a swap of the scores the promoted role would move back.
  *
  * @param fromAttribute the name of the score on the node that gives the role up
  */
 public record PromotionScores(String from, String fromAttribute, String to, String toAttribute) {
 
-  /** One node attribute with its new value. */
   private record Write(Node node, String name, String value) {
 
     /** Whether the attribute lasts only until reboot. The new value keeps that lifetime. */
@@ -90,7 +89,7 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
     return !writes.isEmpty();
   }
 
-  /** The writes that swap scores. A missing or negative score forbids promotion, and stays. */
+  /** The writes that swap scores. A missing or negative score forbids promotion, and is kept. */
   private static List<Write> writes(Element cib, List<PromotionScores> all) throws AdminException {
     ClusterState cluster = Services.present(cib);
     List<Write> writes = new ArrayList<>();

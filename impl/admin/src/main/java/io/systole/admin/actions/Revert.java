@@ -14,8 +14,8 @@ import io.systole.xml.Element;
 import java.util.List;
 
 /**
- * Restores a configuration from this node's history, or undoes one change. The version rises. The
- * status and the parts that programs maintain stay as they are.
+ * Restores a configuration from this node's history, or undoes one change. The result gets a new,
+ * higher CIB version. The status and the settings that programs write are kept.
  *
  * @param only whether only the change {@code number} is undone, and all other changes stay
  */

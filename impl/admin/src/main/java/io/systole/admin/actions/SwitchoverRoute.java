@@ -40,7 +40,7 @@ public record SwitchoverRoute(
     String cloneId, String from, String to, List<String> barred, List<PromotionScores> scores) {
 
   /**
-   * Finds the route. Fails with the reason if the role cannot move, or would not stay.
+   * Finds the route. Fails if the promoted role cannot move, or would move away again.
    *
    * @param node the node to promote; empty for the best replica
    */
@@ -82,7 +82,6 @@ public record SwitchoverRoute(
     return draft.cib();
   }
 
-  /** Asks for the route of a switchover. */
   public record Switch(String resource, Optional<String> node)
       implements CibQuestion<SwitchoverRoute> {
 

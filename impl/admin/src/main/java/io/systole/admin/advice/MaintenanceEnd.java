@@ -21,7 +21,7 @@ public final class MaintenanceEnd {
 
   private MaintenanceEnd() {}
 
-  /** Whether a change names an option that can end maintenance. Other changes need no plan. */
+  /** Whether a change names an option that can end maintenance, such as {@code is-managed}. */
   public static boolean isPossible(Element change) {
     return change
         .descendants()
@@ -57,7 +57,6 @@ public final class MaintenanceEnd {
         .toList();
   }
 
-  /** The resources that are unmanaged, and the nodes in maintenance. */
   private static Set<String> unmanaged(ClusterState cluster) {
     return Stream.concat(
             cluster.resources().stream().filter(one -> !one.status().managed()).map(Resource::id),

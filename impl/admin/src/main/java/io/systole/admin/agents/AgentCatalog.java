@@ -69,7 +69,6 @@ public final class AgentCatalog {
         primitive.attribute("type", ""));
   }
 
-  /** Resource agents and fence agents. */
   public List<AgentName> all() throws AdminException {
     return Stream.concat(of(ResourceClass.OCF).stream(), of(ResourceClass.STONITH).stream())
         .toList();

@@ -15,8 +15,8 @@ public record AgentDefaults(String id, AgentName agent, AgentMetadata metadata) 
   private static final String INTERVAL = "60s";
 
   /**
-   * The parameters without which the agent cannot work. Empty for a fence agent: its metadata also
-   * requires parameters that the fencer sets, and both the old and the new name of others.
+   * The parameters without which the agent cannot work. Empty for a fence agent, whose metadata
+   * requires too much: parameters that the fencer sets, and both names of a renamed parameter.
    */
   public List<String> required() {
     return metadata.parameters().stream()

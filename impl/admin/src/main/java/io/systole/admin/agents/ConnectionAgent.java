@@ -6,7 +6,6 @@ import io.systole.xml.XmlException;
 /** The metadata of {@code ocf:pacemaker:remote}, which is built into the executor. */
 public final class ConnectionAgent {
 
-  /** The answer to the action {@code meta-data}. */
   public static final String METADATA =
       """
       <resource-agent name="remote" version="1.0">

@@ -33,7 +33,7 @@ public record AttributeLocation(
 
   private static final String STATUS = "status";
 
-  /** The place of cluster options or defaults; empty if the scope holds neither. */
+  /** The location of cluster options or defaults; empty for any other {@code scope}. */
   public static Optional<AttributeLocation> ofCluster(Element cib, String scope, String only) {
     Optional<Element> holder = cib.at("configuration", scope);
     return switch (scope) {
@@ -108,7 +108,7 @@ public record AttributeLocation(
 
   /** The edit that creates a name-value pair, and its set if necessary. */
   public Element creation(@Nullable String id, String name, String value) {
-    // In a set with a rule, the pair would apply only while the rule matches.
+    // Skip sets with a rule: the new pair would apply only while the rule matches.
     String first =
         holder.stream()
             .flatMap(h -> h.children(sets).stream())

@@ -104,7 +104,7 @@ public record ActionField(
         : SecretRule.STANDARD.word(value);
   }
 
-  /** One value as words of a command line. */
+  /** The words that give this field a value on a command line; none for the default choice. */
   List<String> words(String value) {
     if (choices.indexOf(value) == 0) {
       return List.of();

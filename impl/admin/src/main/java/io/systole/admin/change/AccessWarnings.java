@@ -30,7 +30,7 @@ final class AccessWarnings {
     if (!edited && isOn(before) == isOn(after)) {
       return;
     }
-    // The option enable-acl may be hidden from a user to whom the lists apply.
+    // If access lists restrict the user, enable-acl is on, even if the user cannot read it.
     boolean on =
         isOn(after)
             || (!isOn(before)

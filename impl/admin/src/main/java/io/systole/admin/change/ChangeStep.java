@@ -51,9 +51,9 @@ public sealed interface ChangeStep {
       implements ChangeStep {}
 
   /**
-   * Undoes a {@code Hold} and makes the action's permanent edit, in one change. Others may have
-   * changed the configuration during the hold, so the edit is computed again, and must still result
-   * in {@code difference}.
+   * Undoes a {@code Hold} and makes the action's permanent edit, in one change. The configuration
+   * may have changed during the hold, so the edit is computed again. The step fails unless the edit
+   * still makes the changes in {@code difference}.
    */
   record Release(Hold hold, Rewrite edit, ConfigurationDiff difference) implements ChangeStep {}
 
@@ -66,7 +66,6 @@ public sealed interface ChangeStep {
     void run() throws AdminException;
   }
 
-  /** Computes a CIB from another. */
   @FunctionalInterface
   interface Rewrite {
     Element of(Element cib) throws AdminException;

@@ -183,11 +183,14 @@ public final class Changes {
     return target.steps().stream().anyMatch(ChangeStep.Hold.class::isInstance);
   }
 
-  /** Sends the edits as a dry run: only the cluster knows the caller's rights and all parts. */
+  /**
+   * Sends the edits as a dry run, since only the cluster can check them against the caller's rights
+   * and the hidden parts of the CIB.
+   */
   private static void askCluster(CibAccess access, Target target) throws AdminException {
     Element question = Element.of("change", "dry-run", "true");
     for (ChangeStep step : target.steps()) {
-      // In the combined edits the release undoes the hold, so check the hold by itself.
+      // Check a temporary change by itself, since it cancels out in the sum of all edits.
       if (step instanceof ChangeStep.Hold hold) {
         Element _ = access.change(question.withChildren(hold.change().children()));
       }
@@ -197,7 +200,10 @@ public final class Changes {
     }
   }
 
-  /** If the action has no step and names no resource, {@code --wait} judges all services. */
+  /**
+   * Makes {@code --wait} judge the resources that the preview affects, or all resources if the
+   * action has no step and names no resource.
+   */
   private static <R> Done<R> done(R result, Target target, Optional<Preview> preview) {
     Expectation own = target.expectation();
     return new Done<>(

@@ -13,7 +13,7 @@ final class IgnoredFailures {
 
   private IgnoredFailures() {}
 
-  /** Fails if a change removes a resource whose ignored failure would then count again. */
+  /** Fails if deleting a resource would make the cluster react to a failure that it ignores. */
   static void check(CibView before, Element after) throws AdminException {
     if (Set.copyOf(CibFragments.resourceIds(after))
         .containsAll(CibFragments.resourceIds(before.whole()))) {

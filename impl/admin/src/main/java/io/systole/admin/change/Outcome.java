@@ -101,7 +101,7 @@ public record Outcome(
     return session.cib().ask(new Reached(expectation), cib);
   }
 
-  /** Whether a node is online. Also true if access lists may be hiding the nodes. */
+  /** Whether any node is online, or access lists may be hiding the nodes. */
   static boolean hasFormed(Element cib) {
     return !cib.has("validate-with")
         || ClusterOptions.withoutRules(cib).flag(ClusterOption.ENABLE_ACL)
@@ -138,7 +138,6 @@ public record Outcome(
         Goal.missed(Goal.visible(expectation.goals(), visibility), cluster));
   }
 
-  /** Asks for the outcome of an action. */
   public record Reached(Expectation expectation) implements CibQuestion<Outcome> {
     @Override
     public Class<Outcome> result() {
@@ -152,9 +151,11 @@ public record Outcome(
   }
 
   /**
-   * Judges whether one service is as wanted. If the action {@code stops} a resource, a service that
-   * is down counts as wanted, since dependents stop too. A clone may lack instances because of a
-   * ban or an offline node, but not because of a failure.
+   * Judges whether a service is as wanted. A clone may lack instances because of a ban or an
+   * offline node, but not because of a failure.
+   *
+   * @param stops whether the action stops a resource. Its dependents then stop too, so a service
+   *     that is down is accepted
    */
   private static Service service(
       ClusterState cluster, Resource top, HealthState state, boolean stops) {

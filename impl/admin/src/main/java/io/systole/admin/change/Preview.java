@@ -40,8 +40,9 @@ public record Preview(
   }
 
   /**
-   * A digest for {@code basis} that cannot be used to test a guessed secret. It covers the CIB's
-   * version in place of the secrets, so any change of the configuration outdates it.
+   * A {@code basis} for the preview that cannot be used to test a guessed secret. The digest covers
+   * the CIB's version in place of the secrets, so any change of the configuration alters the
+   * digest.
    */
   public static String basisWithoutSecrets(Element cib) {
     return new Redaction(_ -> false)

@@ -90,7 +90,7 @@ final class RecordingCib implements CibAccess {
     recorded.add(new Recorded(step, edits, root()));
   }
 
-  /** Stops validating changes here, because access lists may hide parts of the copied CIB. */
+  /** Accepts edits that only look invalid because access lists hide parts of the copied CIB. */
   void leaveValidationToCluster() {
     partial = true;
   }

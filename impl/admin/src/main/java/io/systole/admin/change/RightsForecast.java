@@ -120,7 +120,7 @@ public final class RightsForecast {
       Target target = new Target(session, view.visibility().seen(), true);
       target.copy().leaveValidationToCluster();
       var _ = action.perform(target);
-      // In the combined edits the release undoes the hold, so check each hold by itself.
+      // Check each temporary change by itself, since it cancels out in the sum of all edits.
       for (ChangeStep step : target.steps()) {
         if (step instanceof ChangeStep.Hold hold) {
           check(hold.change().children());
@@ -149,7 +149,7 @@ public final class RightsForecast {
               .anyMatch(RightsForecast::isWritable)
           || mayCreate(area.elements + "|" + SETTINGS);
     }
-    // A missing section has the rights of the configuration.
+    // A missing section inherits the user's rights on <configuration>.
     Stream<AccessTree> places =
         area == Area.RESOURCES || area == Area.CONSTRAINTS
             ? sections.stream()

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
-/** Executes the steps of one action. A failure or a signal undoes a hold. */
+/** Executes the steps of one action. After a failure or signal, temporary changes are undone. */
 final class StepRunner {
 
   /** How long the signal handler waits for the answer to a change that is under way. */
@@ -104,13 +104,13 @@ final class StepRunner {
     try {
       send(hold.change());
     } catch (AdminException e) {
-      // After an error the hold may still be in the CIB, unless it was refused as outdated.
+      // The change may have been made despite the error, unless it was refused as outdated.
       held = held.filter(_ -> e.kind() != Kind.OLD);
       throw e;
     }
   }
 
-  /** Runs a wait step. Primitives that have stopped by its end are added to later waits. */
+  /** Runs a wait step. Later waits also cover the primitives that have stopped by then. */
   private void await(ChangeStep.Wait wait) throws AdminException {
     progress.accept("Waiting for " + wait.event());
     Element cib =
@@ -149,7 +149,7 @@ final class StepRunner {
     }
   }
 
-  /** Fails if the hold has ended early, since resources may then have started again. */
+  /** Fails if the temporary stop or ban is gone, since resources may then have started again. */
   private void requireHold(Element cib) throws AdminException {
     if (held.isPresent() && !held.get().isIn(cib)) {
       throw new AdminException(
@@ -181,7 +181,8 @@ final class StepRunner {
     Element now = access.query("");
     ImmutableList<CibEdit> edits = ConfigurationEdits.between(now, hold.undone(now));
     if (!edits.isEmpty()) {
-      // If another change comes first, the cluster undoes the hold when this connection ends.
+      // If a concurrent change makes this edit fail, the cluster removes the temporary change when
+      // this connection ends.
       send(Target.boundTo(now, edits));
       session.caller().notices().accept("note: the " + hold.name() + " is undone");
     }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** Simulates the steps of an action. The simulated cluster comes to rest at each wait. */
 public final class StepSimulation {
 
-  /** One step as the simulation needs it: its edits, the goals of a wait, or a fencing. */
+  /** The simulation's form of a step: CIB edits, the goals of a wait, or a fencing. */
   public record Stage(List<Element> edits, Optional<List<Goal>> goals, Optional<Fencing> fencing) {}
 
   private StepSimulation() {}
@@ -33,7 +33,7 @@ public final class StepSimulation {
   static Preview of(Target target, Instant now) throws AdminException {
     Element before = target.cib();
     Element after = target.copy().root();
-    // The pending revert is no part of the difference that an administrator has asked for.
+    // Leave the record of the automatic revert out of the difference: nobody asked for it.
     ConfigurationDiff difference =
         PendingRevert.of(after).isPresent()
             ? ConfigurationDiff.between(PendingRevert.without(before), PendingRevert.without(after))

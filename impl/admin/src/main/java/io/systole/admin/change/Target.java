@@ -57,7 +57,7 @@ public final class Target {
     return target;
   }
 
-  /** The result of {@code tryOut}: the steps that the action recorded, and the CIB after them. */
+  /** The steps that an action recorded in {@code tryOut}, and the CIB after these steps. */
   public record Trial(List<ChangeStep> steps, Element cib) {}
 
   /**
@@ -105,7 +105,7 @@ public final class Target {
         : versionOf(copy.change(boundTo(cib, edits)));
   }
 
-  /** Records the edits that lead to {@code edited}. They apply even after a concurrent change. */
+  /** Records the edits that produce {@code edited}. A concurrent change does not refuse them. */
   public void merge(Element edited) throws AdminException {
     ImmutableList<CibEdit> edits = ConfigurationEdits.between(cib, edited);
     if (edits.size() == 1 && edits.getFirst() instanceof CibEdit.Modify only) {
@@ -115,7 +115,7 @@ public final class Target {
     }
   }
 
-  /** Records a temporary change that the cluster undoes when the session, not the action, ends. */
+  /** Records a temporary change that the cluster undoes only when the whole session ends. */
   public void holdForSession(Element held) throws AdminException {
     Element _ = copy.change(change(held, ""));
   }
@@ -130,7 +130,7 @@ public final class Target {
     return hold("temporary stop", purpose, change(held, ""), marks(held, free));
   }
 
-  /** Records a temporary ban that moves a role to {@code node}. It ends if that node is lost. */
+  /** Records a temporary ban that moves a role to {@code node}. The node's loss ends the ban. */
   public ChangeStep.Hold holdFor(String node, String purpose, Element held) throws AdminException {
     return hold("temporary ban", purpose, change(held, node), marks(held, cib));
   }

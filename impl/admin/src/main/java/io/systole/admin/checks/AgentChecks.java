@@ -29,7 +29,7 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
   void check(String self) {
     Node node = cluster.node(self);
     Preferences preferences = Plan.of(cluster).preferences();
-    // No resource may run on a node in standby now, but the node needs the agents later.
+    // A node in standby will run resources later, so check all agents there.
     List<Resource> allowed =
         Findings.primitives(cluster).stream()
             .filter(resource ->
@@ -69,7 +69,10 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
                     + resource.configId()));
   }
 
-  /** Checks each task's first advised timeout. Later entries may be slower, deeper monitors. */
+  /**
+   * Compares a resource's timeouts with those that its agent advises. Only the first advice per
+   * task counts, since later entries may describe slower, more thorough monitors.
+   */
   private void timeouts(Resource resource, AgentMetadata metadata) {
     Set<String> seen = new HashSet<>();
     for (AgentMetadata.Action action : metadata.actions()) {
@@ -98,7 +101,6 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
     }
   }
 
-  /** The words that identify an operation of a resource: its name, interval and role. */
   private static String words(Operation operation) {
     return operation.name()
         + (operation.intervalMillis() == 0

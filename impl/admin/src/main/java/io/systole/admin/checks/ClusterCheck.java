@@ -32,7 +32,6 @@ public final class ClusterCheck {
 
   private ClusterCheck() {}
 
-  /** The nodes that are examined. */
   public enum Reach {
     THIS_NODE,
     /** All nodes that answer through the cluster. */

@@ -25,7 +25,6 @@ final class Findings {
   private final Set<Finding> findings = new LinkedHashSet<>();
   private final Set<Fact> facts = new LinkedHashSet<>();
 
-  /** Adds a finding; {@code remedy} is a command or an edit. */
   void add(Check check, String found, String expected, String remedy) {
     findings.add(
         new Finding(check.id(), check.severity(), found, expected, remedy, Optional.empty()));
@@ -36,7 +35,7 @@ final class Findings {
     facts.add(new Fact(check.id(), name, value, remedy));
   }
 
-  /** Adds a finding for each recorded value that differs between the nodes. */
+  /** Adds a finding for each {@code Fact} whose value differs between the nodes. */
   void compare(List<Scope> nodes) {
     Map<Fact, Map<String, String>> values = new LinkedHashMap<>();
     for (Scope node : nodes) {

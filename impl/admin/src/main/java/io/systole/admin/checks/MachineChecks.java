@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
 
 /** Checks the network, the clock, the software and the accounts of one node. */
 record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
-  /** Prints "known" if hacluster has a password from tutorials. The hash stays in the script. */
+  /**
+   * A script that prints "known" if the user hacluster has a password that tutorials use. The
+   * password's hash is never printed.
+   */
   private static final String DEFAULT_PASSWORD =
       "getent shadow hacluster | perl -F: -ane 'for $word (qw(linux hacluster"
           + " redhat password CHANGEME)) { print qq(known) if length $F[1] > 12 &&"

@@ -34,8 +34,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the agents on remote nodes, guests and bundles that the access lists would refuse. An agent
- * does not declare the rights that it needs, so they are guessed from the commands in its script.
+ * Finds the agents on remote nodes, guests and bundles that the access lists would refuse. Agents
+ * do not declare the rights that they need, so the rights are guessed from the commands in each
+ * agent's script.
  */
 public final class RemoteAgentRights {
 
@@ -160,7 +161,10 @@ public final class RemoteAgentRights {
         || (scores.has(node.index()) && scores.get(node.index()) >= 0);
   }
 
-  /** The permissions a resource needs. An unreadable agent is assumed to use node attributes. */
+  /**
+   * The permissions that a resource's agent needs on a node. If the agent's script cannot be read,
+   * the agent is assumed to use transient node attributes.
+   */
   private List<Permission> permissions(Resource resource, Node node) {
     Set<Need> all =
         new LinkedHashSet<>(
@@ -209,7 +213,7 @@ public final class RemoteAgentRights {
               "//nodes/node[@uname='" + node + "']",
               configuration.plus(
                   Element.of("nodes").plus(Element.of("node", "uname", node).plus(set))));
-      // A right to all properties would include enable-acl.
+      // Grant only the resource's own properties: all properties would include enable-acl.
       case PROPERTY ->
           new Permission(
               true,
@@ -221,7 +225,10 @@ public final class RemoteAgentRights {
     };
   }
 
-  /** Both commands overwrite, so the remedy adds a new role and repeats the node's old roles. */
+  /**
+   * The commands that grant the permissions. {@code acl role} and {@code acl user} overwrite
+   * existing entries, so the commands create a new role and list the node's old roles again.
+   */
   private static String remedy(Cib cib, String node, Set<String> permissions) {
     List<Element> lists = cib.section(CibSection.ACLS).children();
     String role = node + "-agents";

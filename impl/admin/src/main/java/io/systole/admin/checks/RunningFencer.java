@@ -10,7 +10,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Asks the fencers of the online nodes, which run a fence agent's {@code list} if needed. */
+/**
+ * Asks the running fencers which nodes they can fence, and which they have fenced. To answer, a
+ * fencer may run a fence agent's {@code list} action.
+ */
 public record RunningFencer(ClusterClient client, ClusterState cluster)
     implements FencingChecks.Fencer {
   @Override

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The configuration of the daemon {@code sbd} on one node; empty if it is not installed. */
+/** The configuration of the daemon {@code sbd} on one node. Without sbd it has no settings. */
 public record Sbd(Shell shell, ImmutableMap<String, String> settings) {
 
   private static final Pattern HEADER =

@@ -69,7 +69,10 @@ public record StorePause(Duration detection, Duration fencing) {
     return Duration.ofMillis((long) conf.tokenMillis() + conf.consensusMillis());
   }
 
-  /** The fencing time: the longest of the configured time and each node's last fencing. */
+  /**
+   * The expected duration of a fencing: the time that follows from the configuration, or the
+   * slowest of the nodes' last fencings if that took longer.
+   */
   static Duration fencing(ClusterState cluster, FenceHistory history) {
     long millis = cluster.options().millis(ClusterOption.FENCING_WATCHDOG_TIMEOUT);
     if (millis < 0) {

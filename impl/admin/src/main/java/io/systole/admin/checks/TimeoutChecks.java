@@ -27,8 +27,8 @@ final class TimeoutChecks {
   }
 
   /**
-   * Reads the durations from histories and from {@code Hiccup} records. A history alone has only
-   * the first run of a monitor and the last run of other tasks.
+   * Checks the durations in operation histories and in {@code Hiccup} records. Histories are not
+   * enough: they have only the first run of a monitor and the last run of other tasks.
    */
   void check(Findings out) {
     for (Hiccups.OfResource one : Hiccups.of(cluster)) {

@@ -77,7 +77,6 @@ record UnitChecks(Shell shell, ClusterState cluster, Findings out) {
     }
   }
 
-  /** The lines {@code NAME=VALUE} of a text. */
   static Map<String, String> settings(String text) {
     Map<String, String> settings = new TreeMap<>();
     Pattern.compile("(?m)^[ \\t]*(\\w+)=[\"']?([^\"'#\\r\\n]*)")

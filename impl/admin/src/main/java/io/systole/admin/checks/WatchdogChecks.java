@@ -47,7 +47,10 @@ record WatchdogChecks(
     }
   }
 
-  /** Checks the quorum settings in corosync.conf. The fencer checks only the running engine's. */
+  /**
+   * Checks that the quorum settings in corosync.conf allow fencing by watchdog. The fencer checks
+   * only the settings that the running engine has loaded.
+   */
   private void votes(Optional<NodeConfiguration.Watchdog> own)
       throws CorosyncConf.MalformedException {
     EngineQuorum.of(conf)
@@ -163,7 +166,7 @@ record WatchdogChecks(
     }
   }
 
-  /** The value of {@code fencing-watchdog-timeout}; -1 if it is derived from the watchdog's. */
+  /** {@code fencing-watchdog-timeout} in seconds; -1 if it follows the watchdog's own timeout. */
   private long waitedSeconds() {
     return cluster
         .map(known -> WatchdogWait.of(known.options().values()))

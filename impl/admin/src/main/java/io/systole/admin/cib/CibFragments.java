@@ -26,7 +26,6 @@ public final class CibFragments {
 
   private CibFragments() {}
 
-  /** The ids of all resources, in the order of the configuration. */
   public static ImmutableList<String> resourceIds(Element cib) {
     return resources(cib)
         .descendants()
@@ -35,7 +34,6 @@ public final class CibFragments {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The names of all configured nodes. */
   public static ImmutableList<String> nodeNames(Element cib) {
     return nodes(cib)
         .map(node -> node.attribute("uname", node.id()))

@@ -34,7 +34,7 @@ public final class Forecast {
             : EffectiveCib.of(cib));
   }
 
-  /** The DC's own plan, whose graph has the running operations. */
+  /** The plan as the DC makes it, with the running operations as actions of the graph. */
   public static Plan live(Element cib, long nowEpochSeconds, Origin origin) {
     return planner(nowEpochSeconds, origin).plan(withLedger(cib));
   }

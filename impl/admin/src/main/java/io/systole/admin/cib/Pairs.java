@@ -15,7 +15,6 @@ public final class Pairs {
 
   private Pairs() {}
 
-  /** Reads words of the form {@code NAME=VALUE}. */
   public static ImmutableMap<String, String> parse(List<String> words) throws AdminException {
     Map<String, String> pairs = new LinkedHashMap<>();
     for (String word : words) {

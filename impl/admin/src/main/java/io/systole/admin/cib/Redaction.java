@@ -77,8 +77,9 @@ public final class Redaction {
   }
 
   /**
-   * Masks the secrets in a CIB's parameters and free texts. The scheduler can still plan it, but
-   * the caller has to replace the digests. Ids and names stay, even if one equals a password.
+   * Masks the secrets in a CIB's parameters and free texts. The result is still a usable input for
+   * the scheduler, once the caller has replaced the digests of the parameters. Ids and names are
+   * kept, even if they equal a password.
    */
   public Element values(Element cib) {
     learnAll(cib);

@@ -32,7 +32,7 @@ public final class Running {
     return colon < 0 ? id : id.substring(0, colon);
   }
 
-  /** The primitive with this id, or else instance 0 of it. Orphans are not returned. */
+  /** The primitive with this id, or else the primitive's clone instance 0; never an orphan. */
   public static Optional<Resource> configured(ClusterState cluster, String id) {
     return Stream.of(id, configuredId(id) + ":0")
         .flatMap(name -> Stream.ofNullable(cluster.resource(name)))

@@ -76,7 +76,6 @@ public final class AccessView {
     out.append(reset()).append('\n');
   }
 
-  /** An element's start tag without the closing bracket. */
   private static String opening(AccessTree here, boolean prefixed, boolean outermost) {
     String tag =
         Xml.write(here.element().withChildren(ImmutableList.of()).toBuilder().text("").build());

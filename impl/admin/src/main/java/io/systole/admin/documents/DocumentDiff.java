@@ -21,8 +21,8 @@ import java.util.TreeMap;
  */
 public final class DocumentDiff {
   /**
-   * Begins an XML comment in a patchset. The comment gives the position that the next change has in
-   * a CIB without XML comments.
+   * The prefix of an XML comment in a patchset. The number after the prefix is the position for the
+   * next change, counted without XML comments.
    */
   static final String PLAIN_POSITION = " position without comments: ";
 
@@ -66,7 +66,6 @@ public final class DocumentDiff {
     return version.build();
   }
 
-  /** The last part of an element's path. */
   static String step(Element element) {
     return element.is(Xml.COMMENT) ? "/comment" : "/" + PatchPath.Key.of(element);
   }
@@ -106,7 +105,8 @@ public final class DocumentDiff {
             gone.add(old.is(Xml.COMMENT) ? at(deletion, kept.size()) : deletion);
           }
         });
-    // A comment's position depends on earlier deletions, so sibling deletions stay together.
+    // List the deletions of siblings together if one is of an XML comment, because a comment's
+    // position depends on the earlier deletions.
     int first = gone.stream().anyMatch(each -> each.has("position")) ? deletions.size() : -1;
     int rank = 0;
     int plain = 0;

@@ -72,7 +72,7 @@ public final class Documents {
                 " (crm-debug-origin|cib-last-written|update-(origin|client|user))=\"[^\"]*\"", ""));
   }
 
-  /** Pacemaker keeps MD5 for these sums, which identify documents and protect nothing. */
+  /** The MD5 sum of a text, as Pacemaker uses it to identify documents. It is not for security. */
   @SuppressWarnings("deprecation")
   public static String md5(String text) {
     return Hashing.md5().hashString(text, StandardCharsets.UTF_8).toString();

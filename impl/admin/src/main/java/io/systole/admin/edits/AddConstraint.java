@@ -148,9 +148,8 @@ public record AddConstraint(
   }
 
   /**
-   * The resources in the order of a {@code <resource_set>}: a colocation chain is reversed. An
-   * exported file is already in set order, even if it has filler words to protect a resource's
-   * name.
+   * The resources in the order of a {@code <resource_set>}. "a with b with c" is reversed, except
+   * in an exported file that uses "with" only because a resource is named like a filler word.
    */
   private List<String> setOrder(Draft draft) {
     if (type != Type.COLOCATION) {
@@ -235,7 +234,10 @@ public record AddConstraint(
         .list();
   }
 
-  /** The subjects, joined by "with" or "then" for a chain or if a name would be misread. */
+  /**
+   * The subjects as words. "with" or "then" is put between them in a colocation chain, and if a
+   * resource is named like a filler word.
+   */
   private List<String> subjectWords() {
     if (!needsFillers() && !(chain && type == Type.COLOCATION && subjects.size() > 2)) {
       return subjects;

@@ -56,7 +56,6 @@ public record AssignRoles(boolean group, String name, ImmutableList<String> role
                 roles.stream().distinct().map(role -> Element.of("role", "id", role)).toList()));
   }
 
-  /** A new entry for the user or group. Its id is the name, unless that is taken or invalid. */
   private Element holder(Draft draft, String element) {
     String id = draft.freeId(name.matches("[\\p{L}_].*") ? name : "acl-" + name);
     Element holder = Element.of(element, "id", id);

@@ -48,7 +48,7 @@ public record CloneResource(
     Element clone = Element.of("clone", "id", draft.newId(name.orElse(id + "-clone")));
     draft.replaceResource(
         id, List.of(SettingWriter.added(draft, clone, SetKind.OPTIONS, all).plus(resource)));
-    // In a file of commands, the constraints come later and already name the right id.
+    // In a file of commands, the constraints come later and already name the clone.
     if (!draft.replays()) {
       ResourceReferences.redirectConstraints(draft, id, clone.id());
       ResourceReferences.notePatterns(draft, id, clone.id());

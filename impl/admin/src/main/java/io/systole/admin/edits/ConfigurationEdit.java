@@ -28,7 +28,7 @@ public interface ConfigurationEdit extends Action<CibVersion> {
     return Set.of();
   }
 
-  /** A CIB after this edit. The target receives the notes. */
+  /** The CIB after this edit. Notes about the edit's side effects are added to {@code target}. */
   default Element edited(Target target, Element cib) throws AdminException {
     Draft draft = Draft.of(target, cib);
     edit(draft);

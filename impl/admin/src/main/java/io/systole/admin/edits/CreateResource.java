@@ -31,9 +31,7 @@ public record CreateResource(
     ImmutableSet<Flag> flags)
     implements ConfigurationEdit {
 
-  /** The options of the command {@code resource create} that take no value. */
   public enum Flag {
-    /** The resource runs on every node. */
     CLONE,
     /** The resource runs on every node, and one instance is promoted. */
     PROMOTABLE,
@@ -76,7 +74,7 @@ public record CreateResource(
     } else {
       draft.put(Draft.RESOURCES, primitive);
     }
-    // Skip this for --bare: exported commands use it, and must also succeed in a shell.
+    // Exported commands have --bare. Skip the check for them, so they also succeed in a shell.
     if (!unchecked && !flags.contains(Flag.BARE)) {
       UniqueParameters.check(draft, advice.orElseThrow(), settings.parameters().keySet());
     }
@@ -128,8 +126,9 @@ public record CreateResource(
   }
 
   /**
-   * Gives the agent's advised monitor the role Unpromoted if the user has given a monitor for that
-   * role. Otherwise the user's monitor would run beside the advised one, and not replace it.
+   * If the user has given a monitor for the role Unpromoted, sets that role on the agent's advised
+   * monitor too. The user's monitor then replaces the advised monitor, instead of running beside
+   * it.
    */
   private Element withGivenRole(Element advised) {
     Element monitor = advised.children().getFirst();

@@ -90,7 +90,7 @@ public final class Draft {
     return replayingOn(cib.withChildren(List.of(empty)), agents);
   }
 
-  /** A draft in which a file of commands builds on a configuration. */
+  /** A draft in which a file of commands is run on top of an existing configuration. */
   static Draft replayingOn(Element cib, Optional<AgentCatalog> agents) {
     Draft draft = new Draft(cib, agents);
     draft.replays = true;
@@ -121,8 +121,8 @@ public final class Draft {
   }
 
   /**
-   * Runs edits as a trial, and returns the last object that they have written. Objects that they
-   * have added to {@code section} are removed again.
+   * Tries edits, and returns the last object that the edits wrote. New objects in {@code section}
+   * are then removed again.
    */
   public Element tryOut(String section, List<ConfigurationEdit> edits) throws AdminException {
     int before = section(section).size();
@@ -143,7 +143,6 @@ public final class Draft {
     notes.accept(text);
   }
 
-  /** The CIB without the edits. */
   Element original() {
     return cib;
   }
@@ -156,7 +155,7 @@ public final class Draft {
     return !referenced.isEmpty();
   }
 
-  /** A resolver for an element's template and {@code id-ref}s. Most elements need no CIB for it. */
+  /** Resolves an element's template and {@code id-ref}s. The CIB is built only if it has any. */
   References referencesOf(Element element) {
     return References.of(
         element.has("template") || References.idsUsedIn(element).findAny().isPresent()
@@ -264,7 +263,6 @@ public final class Draft {
     replace(RESOURCES, path.getFirst(), replacement);
   }
 
-  /** The {@code <node>} with the given name, ignoring case. */
   Element node(String name) throws AdminException {
     Element listed = section("nodes").get(ConfigurationFile.key(Element.of("node", "uname", name)));
     if (listed != null) {

@@ -72,7 +72,7 @@ public final class FileAddition {
     return edited.cib();
   }
 
-  /** Removes the resources that the file defines. Other members stay; emptied containers go. */
+  /** The resource without the parts that the file defines, and without emptied containers. */
   private List<Element> withoutCreated(Element resource) {
     List<Element> children =
         resource.children().stream()

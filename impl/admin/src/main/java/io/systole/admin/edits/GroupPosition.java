@@ -42,7 +42,6 @@ public record GroupPosition(String group, Optional<String> before, Optional<Stri
     return words.value("--before", before).value("--after", after);
   }
 
-  /** Fails if both neighbours are given. */
   public static GroupPosition of(String group, Optional<String> before, Optional<String> after)
       throws AdminException {
     if (before.isPresent() && after.isPresent()) {

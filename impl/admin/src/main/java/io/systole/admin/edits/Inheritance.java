@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Gives a resource that leaves its group or clone the settings that it has inherited so far. */
 final class Inheritance {
 
-  /** The options that describe the container itself, and are not passed to a member. */
+  /** The meta-attributes of a group or clone that its members do not inherit. */
   private static final Pattern OF_CONTAINER =
       Pattern.compile(
           "clone-(max|node-max|min)|(promoted|master)-(node-)?max|globally-unique|notify|ordered"
@@ -26,10 +26,10 @@ final class Inheritance {
   private Inheritance() {}
 
   /**
-   * The member with the values that it has inherited from {@code container}, at a lower priority
-   * than its own values.
+   * Copies into a member the values that it has inherited from {@code container}. The member's own
+   * values take precedence over the copies.
    *
-   * @param next the member's new containers; values that they set are not copied
+   * @param next the member's new containers; values that these set are not copied
    */
   static Element handDown(Draft draft, Element container, Element member, List<Element> next)
       throws AdminException {

@@ -43,7 +43,6 @@ public final class ManualLocations {
     return id;
   }
 
-  /** Removes the moves and bans of a resource, and returns their ids. */
   public static List<String> clear(Draft draft, String resource) {
     List<Element> all = of(draft, resource);
     all.forEach(one -> draft.remove(Draft.CONSTRAINTS, one));

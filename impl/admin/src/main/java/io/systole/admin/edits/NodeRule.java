@@ -28,18 +28,17 @@ public final class NodeRule {
     return shown.equals(rule) ? text : text(shown);
   }
 
-  /** Parses a text into a {@code <rule>} whose ids begin with {@code id}. */
   static Element parse(String text, String id) throws AdminException {
     return parse(text, words(text), id);
   }
 
-  /** Parses a rule from a file. In old exports, quotes are a part of the value. */
+  /** Parses a rule from an exported file. Quotes stay in a value unless the value has spaces. */
   static Element parseExported(String text, String id) throws AdminException {
     List<String> plain = Splitter.on(' ').omitEmptyStrings().splitToList(text);
     return plain.size() == words(text).size() ? parse(text, plain, id) : parse(text, id);
   }
 
-  /** Whether a command line and a file would read a rule differently. */
+  /** Whether a rule has a quoted word, which a command line and a file read differently. */
   static boolean hasQuotes(String text) {
     return WORD.matcher(text).results().anyMatch(word -> word.group(2) != null);
   }

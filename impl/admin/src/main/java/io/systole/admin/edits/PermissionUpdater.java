@@ -45,8 +45,8 @@ final class PermissionUpdater {
   }
 
   /**
-   * After an edit, adds a permission by id for each element that a role's permissions no longer
-   * cover as before.
+   * Restores each role's rights on the elements that an edit has moved or renamed, by adding
+   * permissions that name the elements' ids.
    *
    * @param renamed the new id for each old id
    * @param joined the resources that were put into a group. They take on the group's permissions,
@@ -120,7 +120,7 @@ final class PermissionUpdater {
     }
   }
 
-  /** Whether the access lists before the edit hide a value in {@code part} from some user. */
+  /** Whether any user is denied a value in {@code part}, according to the unedited CIB. */
   static boolean hideFromSomebody(Draft draft, Element part) throws AdminException {
     Set<String> ids =
         part.descendants()
@@ -151,10 +151,7 @@ final class PermissionUpdater {
     return kinds;
   }
 
-  /**
-   * The name-value pairs that a user may not read if {@code denied}, else the readable ones.
-   * Resource options are skipped.
-   */
+  /** The hidden ({@code denied}) or else the readable pairs, except resource options. */
   private static Set<Element> values(List<AccessTree> parts, boolean denied) {
     return parts.stream()
         .filter(part -> part.element().is(NvPair.TAG) && (part.access() == Access.DENIED) == denied)

@@ -43,7 +43,6 @@ final class ResourceReferences {
     ManualLocations.follow(draft, from, to);
   }
 
-  /** Replaces the id {@code from} by {@code to} in constraints, but not in other sections. */
   static void redirectConstraints(Draft draft, String from, String to) {
     rename(draft, Draft.CONSTRAINTS, from, to);
     ManualLocations.follow(draft, from, to);

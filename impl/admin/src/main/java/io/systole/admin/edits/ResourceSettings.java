@@ -23,7 +23,6 @@ public record ResourceSettings(
     ImmutableMap<String, String> utilization,
     ImmutableList<OperationSettings> operations) {
 
-  /** The settings in a resource's own sets that have no rule. */
   public static ResourceSettings of(Element resource) {
     return new ResourceSettings(
         Pairs.of(resource, SetKind.PARAMETERS),

@@ -64,8 +64,8 @@ public final class SettingWriter {
   }
 
   /**
-   * Sets a parameter, and leaves no earlier value in the resource's sets. Other users of a shared
-   * set keep the old value.
+   * Sets a parameter, and overwrites its old value in each of the resource's attribute sets. Other
+   * resources that share such a set keep the old value.
    */
   public static void replaceParameter(Draft draft, Element resource, String name, String value)
       throws AdminException {
@@ -129,7 +129,7 @@ public final class SettingWriter {
         .collect(toImmutableSet());
   }
 
-  /** The sets of the element and its template by precedence, without the cluster's own sets. */
+  /** The element's and its template's sets, strongest first, except sets the cluster writes. */
   List<Element> ranked() {
     return sets.sets(references.withTemplate(owner), kind).stream()
         .filter(set -> !ConfigurationFile.isSetOfCluster(set))
@@ -211,7 +211,7 @@ public final class SettingWriter {
                     + ", which has a rule"));
   }
 
-  /** The first set that defines a name, ignoring defaults for certain agents or operations. */
+  /** The strongest set with this name. Defaults for certain agents or operations are skipped. */
   private Optional<Element> winner(String name) {
     return ranked().stream()
         .filter(set -> sets.values(set).containsKey(name) && !isException(set))
@@ -226,7 +226,7 @@ public final class SettingWriter {
             .anyMatch(one -> one.is("rsc_expression") || one.is("op_expression"));
   }
 
-  /** A new attribute set. Its score avoids a tie, which Pacemaker's releases break differently. */
+  /** A new attribute set. Its score avoids ties, which Pacemaker releases rank differently. */
   private Element newSet(Optional<Element> winner) {
     Optional<Long> score =
         winner
@@ -251,8 +251,8 @@ public final class SettingWriter {
   }
 
   /**
-   * Removes a setting from the element's own sets that have no rule. If others use such a set too,
-   * {@link SharedParts} keeps the value for them.
+   * Removes a setting from the element's own sets that have no rule. {@link SharedParts} keeps the
+   * value for other elements that refer to one of these sets.
    */
   private void remove(String name) throws AdminException {
     List<Element> children = new ArrayList<>();

@@ -23,8 +23,8 @@ public record TemporaryStop(Instant end) {
   private static final String PREFIX = TemporaryChanges.PREFIX;
 
   /**
-   * The id of the set that {@link #standby} adds. The hyphen keeps it apart from the ids that are
-   * made from a resource's id, which cannot begin with one.
+   * The id of the attribute set that {@link #standby} adds. The extra hyphen prevents a clash with
+   * {@code PREFIX} plus a resource's id, because no id begins with a hyphen.
    */
   public static final String STANDBY = PREFIX + "-standby";
 
@@ -62,9 +62,9 @@ public record TemporaryStop(Instant end) {
   }
 
   /**
-   * Moves members of one group into a copy of their group and clone, and stops them there. The
-   * resources that are ordered after the group would stop with any of its members, but they do not
-   * stop with the copy. The members must not start outside their group, so this stop never expires.
+   * Stops members of a group without stopping the resources that are ordered after the group. To do
+   * so, the members are moved into a stopped copy of their group and clone. This stop never
+   * expires, because the members must not start outside their real group.
    */
   public static void setAside(Draft draft, List<String> ids) throws AdminException {
     List<Element> around = draft.path(ids.getFirst()).reversed();
@@ -73,7 +73,7 @@ public record TemporaryStop(Instant end) {
       content.add(draft.resource(id).plus(draft.withFreeIds(stopped(id, List.of()))));
     }
     for (Element container : around.subList(1, around.size())) {
-      // Refer to the container's sets: copies would escape the access lists.
+      // Use id-refs: the access lists would not cover copies of the container's attribute sets.
       Stream<Element> sets =
           container.children().stream()
               .filter(one -> !CibFragments.isResource(one))
@@ -119,7 +119,7 @@ public record TemporaryStop(Instant end) {
     return lifted;
   }
 
-  /** If {@link #setAside} made {@code top}, moves its members back and returns its id. */
+  /** Undoes {@link #setAside} if {@code top} is a copy that it made. Returns the copy's id. */
   private static Optional<String> regroup(Draft draft, Element top) {
     Element undone = TemporaryChanges.undone(draft.cib(), top.id()::equals);
     if (undone.equals(draft.cib())) {

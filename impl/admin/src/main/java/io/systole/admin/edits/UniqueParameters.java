@@ -23,9 +23,9 @@ final class UniqueParameters {
   private UniqueParameters() {}
 
   /**
-   * Fails if another resource of the agent has the same unique parameters. Many agents mark
-   * optional parameters as unique without a reason. So all unique parameters have to be equal, and
-   * one of them has to be required.
+   * Fails if another resource of the same agent has equal values for all unique parameters. The
+   * check applies only if one of these parameters is required, because many agents mark optional
+   * parameters as unique without a reason.
    *
    * @param changed the parameters that the edit has set
    */

@@ -80,8 +80,8 @@ public record UpdateResource(
   }
 
   /**
-   * Gives the resource its own copies of the operations from an {@code id-ref}, and of the
-   * template's operations that the edit would override.
+   * Copies shared operations into the resource, so that the edit can change them: all operations
+   * behind an {@code id-ref}, and the template's operations that the edit names.
    */
   private Element withOwnOperations(Draft draft, Element resource) throws AdminException {
     if (draft.usesHidden(resource, "operations")) {
@@ -136,7 +136,6 @@ public record UpdateResource(
     }
   }
 
-  /** The agent of a primitive, or that of its template. */
   static AgentDefaults advice(Draft draft, Element primitive) throws AdminException {
     Optional<String> template = primitive.attribute("template");
     AgentName agent =

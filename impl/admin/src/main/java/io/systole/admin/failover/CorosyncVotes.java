@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 /** The vote counts of the running Corosync: present, needed for quorum, and expected. */
 public record CorosyncVotes(int present, int quorum, int expected) {
 
-  /** Reads the votes from {@code corosync-quorumtool} on a machine. */
   public static CorosyncVotes of(Shell machine) throws AdminException {
     // Without quorum, the command exits with a nonzero status.
     String text = machine.must("corosync-quorumtool -s 2>&1 || true");

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param needed the nodes whose loss costs the quorum; empty if the votes are unknown
  */
 public record EngineFacts(long detectionMillis, Optional<ImmutableList<String>> needed) {
-  /** For a saved CIB: Corosync's default token and consensus times. */
+  /** The facts assumed for a saved CIB: Corosync's default token and consensus times. */
   public static final EngineFacts USUAL = new EngineFacts(6_600, Optional.empty());
 
   public static EngineFacts of(Session session) throws AdminException {

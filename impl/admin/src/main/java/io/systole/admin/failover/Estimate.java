@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * An expected outage and its parts. Operations take the remaining time.
+ * An expected outage. The time beyond detection and fencing is spent on operations.
  *
  * @param detectionMillis the time until the cluster notices the loss of a node
  * @param fencingMillis the duration of the fencing, including the configured delays
@@ -21,10 +21,10 @@ public record Estimate(
 
   private static final int MAX_NAMED = 3;
 
-  /** Times in the status are whole seconds, and short steps vary with the load. */
+  /** The least delay that counts as overdue. Times are whole seconds, and vary with the load. */
   private static final long TOLERANCE_MILLIS = 2_000;
 
-  /** The outage left after {@code elapsed} of fencing; empty if the fencing is overdue. */
+  /** The rest of the outage once the fencing has run for {@code elapsed}; empty if overdue. */
   public Optional<Estimate> afterFencingFor(Duration elapsed) {
     long done = Math.clamp(elapsed.toMillis(), 0, fencingMillis);
     return fencingMillis > 0 && isOverdue(elapsed.toMillis(), fencingMillis)
@@ -33,7 +33,6 @@ public record Estimate(
             new Estimate(millis - done, detectionMillis, fencingMillis - done, unmeasured));
   }
 
-  /** This estimate without the names that a user may not see. */
   public Estimate visible(Visibility visibility) {
     return new Estimate(
         millis,

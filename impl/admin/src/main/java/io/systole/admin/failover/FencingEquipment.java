@@ -42,7 +42,6 @@ public final class FencingEquipment {
     }
   }
 
-  /** The devices that have a node as a target. */
   public ImmutableList<String> devices(String name) {
     return byNode.values().stream()
         .flatMap(fencer -> fencer.devices().values().stream())

@@ -108,9 +108,9 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
   }
 
   /**
-   * Refuses a change with an automatic revert while the services have not recovered from an earlier
-   * such change. The new revert would restore the present configuration, so that configuration must
-   * be known to work.
+   * Refuses a change with an automatic revert while an earlier revert is pending and its services
+   * have not recovered. The new revert would restore the present configuration, which is not yet
+   * known to work.
    */
   private static void requireRecoveryFromLastChange(Element cib) throws AdminException {
     List<String> guarded =
@@ -146,9 +146,9 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     ClusterState then = Services.present(after);
     Set<String> wantedThen = Services.working(then).keySet();
     long deadline = now.now() + time.toSeconds();
-    // The cluster notices a new pending revert only if it differs, so shift an equal deadline.
+    // Use a different deadline than the old revert, or the cluster would not notice the new one.
     boolean taken = PendingRevert.of(before).filter(old -> old.deadline() == deadline).isPresent();
-    // Services are matched by their primitives, since the file may put these into a new group.
+    // Match old and new services by their primitives, which the file may put into a new group.
     return new PendingRevert(
         taken ? deadline + 1 : deadline,
         then.resources().stream()

@@ -72,7 +72,7 @@ public final class CommandExport {
     Optional<List<ConfigurationEdit>> edits =
         tried(section, object, alone, false).or(() -> tried(section, object, alone, true));
     AddElement verbatim = new AddElement(section, object);
-    // Later objects may refer to this object, so the draft must contain it.
+    // Add the object to the trial draft, since later objects may refer to it.
     verbatim.edit(trial);
     commands.addAll(edits.orElse(List.of(verbatim)));
   }
@@ -171,8 +171,8 @@ public final class CommandExport {
   }
 
   /**
-   * The edit that adds a constraint. Fails if its command would mean something else in a shell:
-   * there, filler words make a colocation a chain, and a value loses its quotes.
+   * The edit that adds a constraint. Fails if a shell would change the command's meaning: the shell
+   * strips quotes from a value, and "with" between resources would be read as a chain.
    */
   private static AddConstraint constraint(Element object) throws AdminException {
     AddConstraint edit = AddConstraint.of(object);

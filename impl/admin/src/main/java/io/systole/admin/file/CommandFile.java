@@ -65,10 +65,10 @@ public final class CommandFile {
   private int at;
   private int number = 1;
 
-  /** The line number of the last {@code #} comment that followed words of a command. */
+  /** The line number of the last {@code #} comment that stood after a command's words. */
   private int cutAt;
 
-  /** The first line of the first quotation that spans lines, or 0. */
+  /** The line of the first quote that is closed only on a later line; 0 if there is none. */
   private int suspect;
 
   private CommandFile(String text) {
@@ -82,7 +82,6 @@ public final class CommandFile {
         .collect(Collectors.joining(" ", "systole ", ""));
   }
 
-  /** The commands of a text, without comments and empty lines. */
   public static List<Line> parse(String text) throws AdminException {
     CommandFile file = new CommandFile(text.replace("\r\n", "\n") + "\n");
     while (file.at < file.text.length()) {

@@ -27,7 +27,7 @@ import java.util.Set;
 @FunctionalInterface
 public interface WantedConfiguration {
 
-  /** The CIB that the file describes. Commands start from the target's nodes and schema. */
+  /** The CIB that the file describes. For commands, {@code target} supplies nodes and schema. */
   Element on(Target target) throws AdminException;
 
   @FunctionalInterface

@@ -127,7 +127,7 @@ public record Incident(
           };
     }
 
-    /** The earliest possible beginning of an unobserved outage, or else {@code since}. */
+    /** The earliest time at which the outage may have begun. It is {@code since} if observed. */
     public Instant earliest() {
       return unobserved ? since.minusMillis(undetectedMillis) : since;
     }
@@ -162,7 +162,6 @@ public record Incident(
     return new Incident(number, id, noticed, summary, phases, outages, tasks, events, kept, change);
   }
 
-  /** The phases and outages as bars on a time axis. */
   public TimeChart chart() {
     Instant zero =
         phases.stream()

@@ -63,14 +63,13 @@ final class IncidentFinder {
   /** The DC's decisions that have steps. The key is the plan's time and the resource family. */
   private final Multimap<List<Object>, ClusterEvent.Decided> acting = ArrayListMultimap.create();
 
-  /** The incident in which all nodes were last lost. {@code seen} lists the nodes back since. */
+  /** The last incident that lost all nodes. {@code seen} has the nodes that have returned. */
   private Optional<IncidentDraft> totalLoss = Optional.empty();
 
   private final Set<String> seen = new HashSet<>();
 
   private final Multimap<String, Event> failedMonitors = ArrayListMultimap.create();
 
-  /** The ids of the events that report the return of a node. */
   private final Set<String> returns = new HashSet<>();
 
   IncidentFinder(Timeline timeline) {
@@ -177,7 +176,7 @@ final class IncidentFinder {
     if (lacksJournals) {
       down.values().stream().filter(one -> !one.unobserved).forEach(one -> one.doubted = true);
     }
-    // A lost node that never left a view (a quick reboot, or never seen) returns by starting.
+    // After a quick reboot, or if never seen, a node left no view. So its start is its return.
     if (!absent.contains(node) && ofNode.containsKey(node)) {
       returned(event, node);
     }
@@ -360,8 +359,8 @@ final class IncidentFinder {
   }
 
   /**
-   * Records the outages that a stop operation begins. If the stop takes down other resources, as on
-   * a hung guest, their outage counts from the failed monitor that began the incident.
+   * Records the outages that a stop operation begins. The stop may take down other resources, as on
+   * a hung guest. The outages of those resources count from the incident's first failed monitor.
    */
   private void stopped(IncidentDraft draft, Event event, OperationEnded operation) {
     Event first = draft.events.getFirst();
@@ -393,7 +392,7 @@ final class IncidentFinder {
         downtime.doubted |= operation.call().copied();
         downtime.end(event.time());
         down.remove(service);
-        // A resource on a remote node may survive the loss of all cluster nodes.
+        // The service was only found running: on a remote node it survived the loss of all nodes.
         if (downtime.unobserved && !downtime.started) {
           downtime.withdraw();
         }
@@ -449,7 +448,7 @@ final class IncidentFinder {
     return find(down, service).map(Downtime::incident);
   }
 
-  /** The incident of a service that is down, and that the same plan handles in the same family. */
+  /** The incident of another service of the same family that is down and has steps in the plan. */
   private Optional<IncidentDraft> ofFamily(Event event, ClusterEvent.Decided decided) {
     return decided.basis().filter(_ -> !down.isEmpty()).stream()
         .flatMap(basis -> acting.get(List.of(event.time(), basis.family())).stream())
@@ -457,7 +456,7 @@ final class IncidentFinder {
         .findFirst();
   }
 
-  /** The incident of an event's cause. Moves after a node's return belong to no incident. */
+  /** The incident that contains an event's cause; none if a node's return caused the event. */
   private Optional<IncidentDraft> ofCause(Event event) {
     return event
         .cause()

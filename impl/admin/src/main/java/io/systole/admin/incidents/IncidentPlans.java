@@ -19,15 +19,14 @@ import java.util.stream.Stream;
 /** Finds the stored plans of incidents by time: a decision is recorded right after its plan. */
 final class IncidentPlans {
 
-  /** The longest time between a plan and the events of its decisions. */
+  /** The longest delay from storing a plan to recording its decisions in the journal. */
   private static final long DELAY_MILLIS = 5000;
 
-  /** The most decisions whose plans are looked up, and the most plans listed per node. */
+  /** The limit for both the decisions to look up and the plans that one node lists. */
   private static final int MAX_PLANS = 2000;
 
   private IncidentPlans() {}
 
-  /** The nodes that were the DC during these incidents. */
   static List<String> nodes(List<Incident> incidents) {
     return incidents.stream()
         .flatMap(IncidentPlans::decisions)

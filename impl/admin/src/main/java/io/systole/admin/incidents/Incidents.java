@@ -19,7 +19,7 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
 
   public static Incidents read(Session session, Selection selection) throws AdminException {
     Incidents found = of(Timeline.read(session, selection), present(session));
-    // Ask only the nodes that recorded the decisions. They have just sent their journals.
+    // Ask only the nodes that were the DC. These are reachable, as their journals just arrived.
     List<String> nodes = IncidentPlans.nodes(found.incidents);
     if (nodes.isEmpty()) {
       return found;
@@ -66,7 +66,6 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
                 .findFirst());
   }
 
-  /** The one incident with this number or id. */
   public Incidents only(String word) throws AdminException {
     Integer number = Ints.tryParse(word);
     if (number != null) {

@@ -23,7 +23,7 @@ final class PlannedStops {
 
   private final Map<String, Event> byId;
 
-  /** The services that a plan starts or promotes, each as a list of plan time and service. */
+  /** A pair (time of the plan, service) for each service that a plan starts or promotes. */
   private final Set<List<Object>> returning = new HashSet<>();
 
   private final Map<Interruption, Event> stops = new LinkedHashMap<>();
@@ -57,7 +57,7 @@ final class PlannedStops {
     }
   }
 
-  /** Forgets the stops of unknown cause, since the old configuration may have wanted them. */
+  /** Forgets the stops without a known cause: the old configuration may have demanded them. */
   void configurationChanged() {
     stops.values().removeIf(stop -> stop.cause().isEmpty());
   }
@@ -67,8 +67,8 @@ final class PlannedStops {
   }
 
   /**
-   * Removes and returns the planned stops that belong to an operation's incident, the oldest first.
-   * These are the stops of its service, or of its whole family if the operation has failed.
+   * Removes and returns the planned stops that belong to an operation's incident, the oldest first:
+   * the stops of the operation's service, or of its whole family if the operation has failed.
    */
   List<Stop> take(Event event, OperationEnded operation) {
     List<Stop> taken = new ArrayList<>();

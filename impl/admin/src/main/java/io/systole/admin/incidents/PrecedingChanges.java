@@ -29,9 +29,9 @@ final class PrecedingChanges {
   }
 
   /**
-   * The configuration change that caused a failed operation. If none did, the last change of the
-   * failed resource, unless that was already returned. Call this method for the oldest incident
-   * first.
+   * The configuration change that caused a failed operation, or else the last change of the failed
+   * resource. Call this method for the oldest incident first, because that last change is returned
+   * only once.
    *
    * @param first the event with which an incident began
    */

@@ -25,12 +25,11 @@ final class Tolerances {
     }
   }
 
-  /** The key that identifies an operation on a node. */
   static List<Object> call(OperationEnded one) {
     return List.of(one.resource(), one.node(), one.operation(), one.intervalMillis());
   }
 
-  /** The time since the first of the tolerated failures directly before this one; else 0. */
+  /** How long the same operation had been failing, but was tolerated, before this failure. */
   long millisBefore(Event event, OperationEnded failure) {
     Instant first = event.time();
     long tookMillis = failure.result().tookMillis();

@@ -31,7 +31,6 @@ public record ConstraintList(ImmutableList<Constraint> constraints) {
       Optional<String> rule,
       ImmutableMap<String, String> settings) {
 
-    /** The constraint as one line of text, without the id. */
     public String text() {
       String joiner =
           switch (kind) {
@@ -84,8 +83,8 @@ public record ConstraintList(ImmutableList<Constraint> constraints) {
   }
 
   /**
-   * The resources of a colocation's sets, each before the one that it depends on. In the CIB a set
-   * depends on the next set, but a member of a set on the previous member.
+   * The resources of a colocation's sets, dependents first. In the CIB, each set depends on the
+   * next set, but each member of a set depends on the previous member.
    */
   private static ImmutableList<String> dependentsFirst(Element colocation) {
     return colocation.children("resource_set").stream()

@@ -10,7 +10,6 @@ import java.util.Comparator;
 /** The fencing levels of a configuration, by target and number. */
 public record FenceLevelList(ImmutableList<Level> levels) {
 
-  /** One level. All its devices have to succeed. */
   public record Level(String id, LevelTarget target, int index, ImmutableList<String> devices) {}
 
   public static FenceLevelList of(Redacted<Element> cib) {

@@ -45,7 +45,6 @@ public record TicketList(ImmutableList<Ticket> tickets) {
             .collect(toImmutableList()));
   }
 
-  /** The resources that the constraints of a ticket name. */
   public static ImmutableList<String> resources(Tickets tickets, String id) {
     return tickets.constraints(id).stream()
         .flatMap(Element::descendants)

@@ -86,7 +86,7 @@ record CibMetrics(ClusterState cluster, SampleCollector out) {
           .attribute("cib-last-written")
           .map(text -> WRITTEN.parse(text, Instant::from));
     } catch (DateTimeParseException e) {
-      // The attribute is free text.
+      // cib-last-written is free text, so it need not be a date.
       return Optional.empty();
     }
   }

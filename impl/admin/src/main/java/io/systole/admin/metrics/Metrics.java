@@ -18,7 +18,6 @@ public record Metrics(ImmutableList<Sample> samples) {
     }
   }
 
-  /** The samples in the text format of Prometheus. */
   public String text() {
     StringBuilder text = new StringBuilder();
     String family = "";

@@ -38,7 +38,6 @@ public final class DeviceTests {
   private final TreeSet<Use> broken = new TreeSet<>();
   private ImmutableList<FencingLevel> levels = ImmutableList.of(FencingLevel.ANY_DEVICE);
 
-  /** A fence device together with the node that uses it. */
   public record Use(NodeName node, String device) implements Comparable<Use> {
 
     @Override
@@ -143,7 +142,6 @@ public final class DeviceTests {
     }
   }
 
-  /** Stores the result of a test for 'systole status'. */
   private void note(String device, boolean answers, String node) throws AdminException {
     long now = System.currentTimeMillis() / 1000;
     FenceDeviceTest.note(cluster, device, answers, node, now);

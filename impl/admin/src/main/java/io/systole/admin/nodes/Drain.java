@@ -63,7 +63,7 @@ public record Drain(Session session, String node, Duration limit) {
         services.moves(), Stream.concat(loss.stream(), services.obstacles().stream()).toList());
   }
 
-  /** How a drain of the node would affect the services. Hidden names are masked. */
+  /** How a drain would affect the services, without the names that the user may not see. */
   public static Outlook ofServices(CibView view, String node) throws AdminException {
     Visibility visibility = view.visibility();
     String _ = CibFragments.knownNode(visibility.seen(), node);
@@ -98,7 +98,7 @@ public record Drain(Session session, String node, Duration limit) {
     }
   }
 
-  /** Like {@link #action}, but the cluster ends the standby when the session has ended. */
+  /** Begins or ends a drain as {@link #action} does. The standby ends with the session too. */
   public void setForSession(boolean drained, boolean force) throws AdminException {
     Action<String> edit =
         drained ? NodeActions.holdInStandby(node) : NodeActions.releaseFromStandby(node);
@@ -120,7 +120,6 @@ public record Drain(Session session, String node, Duration limit) {
     return around(NodeActions.set(node, NodeActions.STANDBY, drained), drained, force, shown);
   }
 
-  /** Asks for the consequences of a drain for the services. */
   public record Drained(String node) implements CibQuestion<Outlook> {
     @Override
     public Class<Outlook> result() {
@@ -180,7 +179,7 @@ public record Drain(Session session, String node, Duration limit) {
 
   private void awaitMoves(Element cib, Set<String> ending, boolean drained, boolean force)
       throws AdminException {
-    // An offline node has no attributes, and a failure can keep a node in standby.
+    // Stop waiting too if a drained node is offline, or a failure keeps the node in standby.
     ClusterState after =
         await(state ->
             state.standby() == drained || (drained ? !state.online() : state.standbyOnFail()));

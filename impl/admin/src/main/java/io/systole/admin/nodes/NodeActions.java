@@ -53,9 +53,9 @@ public final class NodeActions {
   }
 
   /**
-   * Puts a node in standby until the session ends, and ends such a standby of any other node. It
-   * also clears the node's permanent standby, which an interrupted update by an older version
-   * leaves behind.
+   * Puts a node in standby until the session ends. Any other node's temporary standby is ended. The
+   * node's permanent standby is cleared, since an interrupted update by an older version leaves one
+   * behind.
    */
   public static Action<String> holdInStandby(String node) {
     return target -> {
@@ -104,7 +104,6 @@ public final class NodeActions {
     };
   }
 
-  /** A copy of the CIB in which a node has a permanent attribute. */
   public static Element withAttribute(Element cib, String node, String name, String value)
       throws AdminException {
     Draft draft = new Draft(cib, Optional.empty());

@@ -28,14 +28,14 @@ import java.util.stream.Collectors;
 /** Finds the plan that has last decided on a resource or a node, and explains it. */
 final class DecisionFinder {
 
-  /** The most plans per node that are searched for the beginning of a change. */
+  /** The most plans per node to search for the first plan of a decision, such as a move. */
   private static final int MAX_SEARCHED = 50;
 
   private static final int MAX_LISTED = 5;
   private static final int MAX_STEPS = 20;
   private static final int MAX_DEPARTURES = 3;
 
-  /** Two plans with the same goal count as separate decisions if they are further apart. */
+  /** The longest time between two plans that still count as parts of one decision. */
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(30);
 
   private final PastSnapshot past;
@@ -80,11 +80,12 @@ final class DecisionFinder {
   }
 
   /**
-   * Counts the newest plans that together carry out one decision, such as a move. After the fencing
-   * or stop, a move is planned again as a mere start, so only its first plan shows the reason. A
-   * restart or a fencing has its reason in each plan.
+   * Counts the newest plans that together carry out one decision. A move, for example, is planned
+   * again as a mere start after its stop or fencing, so only the first plan shows the move's
+   * reason. A restart or a fencing counts as one plan, since each plan repeats the reason.
    *
-   * @param plans at least one plan, the newest first, with only the decisions on one subject
+   * @param plans at least one plan, the newest first, with only the decisions on one resource or
+   *     node
    */
   static int lengthOfChange(List<SnapshotEntry> plans) {
     int length = 1;
@@ -114,7 +115,7 @@ final class DecisionFinder {
         .list(new SnapshotQuery(millis, false, Optional.of(subject), order, limit));
   }
 
-  /** Explains the first plan of the newest decision, or a later one if that file is damaged. */
+  /** Explains the newest decision by its earliest plan whose file is not damaged. */
   private Optional<PastReasons.Decision> decision(List<SnapshotEntry> plans) throws AdminException {
     if (plans.isEmpty()) {
       return Optional.empty();
@@ -153,7 +154,10 @@ final class DecisionFinder {
     return new PastReasons.Decision(withFencings(kept, snapshot), departure.build(), reasons);
   }
 
-  /** A plan reduced to its steps for the subject and its fencings, which often cause those. */
+  /**
+   * A plan with only the steps of the resource or node in question, and the fencings, which often
+   * cause these steps.
+   */
   private Source withFencings(SnapshotEntry kept, Snapshot snapshot) {
     ImmutableList<Snapshot.Decision> shown =
         snapshot.summary().decisions().stream()

@@ -9,8 +9,8 @@ import java.time.Instant;
  * The stored data from which a question about an earlier time was answered.
  *
  * @param at the time that was asked for
- * @param source the last plan or state up to that time
- * @param since the last events between the source and {@code at}, which the source does not show
+ * @param source the last stored plan or state up to {@code at}
+ * @param since the last events that happened after {@code source} was stored, up to {@code at}
  * @param notes sentences about further limits of the answer
  * @param gaps the nodes that could not be asked, and the files that could not be read
  */

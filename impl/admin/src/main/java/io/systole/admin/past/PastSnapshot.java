@@ -37,7 +37,7 @@ public final class PastSnapshot {
   private static final int MAX_EVENTS = 10;
   private static final long MAX_JOURNAL_BYTES = 1_000_000;
 
-  /** A time that another node has recorded may be ahead of this clock. */
+  /** How far in the future a requested time may be, since another node's clock may be ahead. */
   private static final Duration CLOCK_DIFFERENCE = Duration.ofMinutes(1);
 
   private final Session session;
@@ -58,7 +58,7 @@ public final class PastSnapshot {
   }
 
   /**
-   * The selection that ends at a time in any format of {@link TimeSpan#time}.
+   * Selects everything up to {@code time}, given in any format of {@link TimeSpan#time}.
    *
    * @param nodes the nodes to ask; empty for all
    * @param ssh whether to use ssh for a node that does not answer otherwise
@@ -117,7 +117,7 @@ public final class PastSnapshot {
     return snapshot;
   }
 
-  /** Describes this snapshot for an answer, with all gaps so far and the notes {@code more}. */
+  /** Describes this snapshot and the data that could not be read. {@code more} adds notes. */
   Moment moment(List<String> more) throws AdminException {
     ImmutableList.Builder<String> all = ImmutableList.<String>builder().addAll(notes);
     String dc = kept.summary().dc();

@@ -69,7 +69,6 @@ public final class ClusterDiagram {
         parts);
   }
 
-  /** The nodes side by side, in as many lines as they need. */
   private GraphLayout.Drawing nodes(double mostWidth) {
     List<Box> boxes = new ArrayList<>();
     for (ClusterStatus.Node node : Iterables.limit(graph.nodes(), MAX_NODES)) {
@@ -171,8 +170,8 @@ public final class ClusterDiagram {
   }
 
   /**
-   * All constraints between the same two resources share one arrow. Orderings come first, so a
-   * colocation in the other direction joins their arrow and makes no loop.
+   * All constraints between the same two resources share one arrow. If a colocation points against
+   * an ordering, it joins the ordering's arrow, so that the picture shows no loop.
    */
   private List<Arrow> arrows() {
     Map<List<Arrow.End>, List<Dependency>> shared = new LinkedHashMap<>();

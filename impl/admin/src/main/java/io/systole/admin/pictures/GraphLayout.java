@@ -32,13 +32,13 @@ import org.eclipse.elk.graph.util.ElkGraphUtil;
  */
 final class GraphLayout {
 
-  /** A reader cannot follow a picture with more boxes. */
+  /** The limit for boxes. A reader cannot follow a larger picture. */
   static final int MAX_BOXES = 200;
 
-  /** The time for a layout grows faster than the number of arrows. */
+  /** The limit for arrows. The time for a layout grows faster than the number of arrows. */
   static final int MAX_ARROWS = 600;
 
-  /** With more arrows, faster algorithms replace those that give the best layout. */
+  /** The most arrows for which the slow algorithms with the best layout are used. */
   private static final int MAX_ARROWS_WITH_CARE = 100;
 
   private final ElkNode root = ElkGraphUtil.createGraph();

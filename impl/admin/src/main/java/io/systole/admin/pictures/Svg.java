@@ -115,7 +115,6 @@ final class Svg {
     return Element.builder("title").text(PlainText.line(text)).build();
   }
 
-  /** Formats a number with at most one decimal. */
   static String number(double value) {
     long tenths = Math.round(value * 10);
     return tenths % 10 == 0 ? Long.toString(tenths / 10) : Double.toString(tenths / 10.0);

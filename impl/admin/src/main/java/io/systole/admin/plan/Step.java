@@ -103,7 +103,6 @@ public record Step(
     return role == Role.PROMOTED && nextRole != Role.PROMOTED;
   }
 
-  /** The step and its plain reason on one line. */
   public String text() {
     return change().plainText();
   }

@@ -99,8 +99,8 @@ final class ClusterProblems {
   }
 
   /**
-   * Reports that the configuration accepts no changes. It gives no advice during a fencing, because
-   * a way around the fencing could cause two primaries.
+   * Reports that the configuration accepts no changes. During a fencing the problem has no advice,
+   * because bypassing the fencing could cause two primaries.
    */
   private void changes(ChangeStatus changes) {
     List<String> sentences = changes.sentences();
@@ -156,7 +156,7 @@ final class ClusterProblems {
             .filter(_ -> node.online() && node.shutdown()));
   }
 
-  /** Skips offline remote and guest nodes, because their resource has its own problem entry. */
+  /** The problem of an offline node. For a remote or guest node, its resource has the problem. */
   private Optional<Problem> offline(Node node) {
     if (node.unclean() && node.isMember()) {
       return Optional.of(

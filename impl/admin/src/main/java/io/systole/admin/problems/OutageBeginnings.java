@@ -29,7 +29,7 @@ public final class OutageBeginnings {
 
   private OutageBeginnings() {}
 
-  /** The problems with their start times, as far as the journals have these. */
+  /** Adds to the problems the start time of each outage that the journals have recorded. */
   public static ImmutableList<Problem> added(
       ImmutableList<Problem> problems, Session session, ClusterState cluster) {
     if (problems.stream().noneMatch(one -> one.kind() == Problem.Kind.DOWN)) {

@@ -85,9 +85,10 @@ public record Problem(
   /**
    * How a problem gets solved. There is advice only if the cluster cannot go on by itself.
    *
-   * @param reaction the cluster's current activity
+   * @param reaction the cluster's current work on the problem
    * @param left the expected time until the service works
-   * @param advice the administrator's work before the remedies, or instead of them
+   * @param advice the work that an administrator has to do before running the commands in {@code
+   *     remedies}, or instead of running any
    */
   public record Response(
       Optional<String> reaction,

@@ -32,7 +32,7 @@ public final class Problems {
   /**
    * The problems that a whole CIB shows, the most urgent first.
    *
-   * @param present the state in which running operations count as pending
+   * @param present the cluster's state, with the running operations as pending
    */
   public static ImmutableList<Problem> of(Element cib, ClusterState present, StatusReport report) {
     return sorted(

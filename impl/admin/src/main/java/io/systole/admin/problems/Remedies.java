@@ -69,7 +69,7 @@ final class Remedies {
     return new Remedy("unstandby", node, "systole node unstandby " + node);
   }
 
-  /** Advises commands for a service that is not as wanted, and for which no step is planned. */
+  /** Advises commands for a service that has a problem which no planned step solves. */
   Response of(Resource service) {
     if (isBusy()) {
       return Response.NONE;
@@ -188,8 +188,8 @@ final class Remedies {
                     new SetOptions(
                         SetOptions.Scope.CLUSTER, ImmutableMap.of("maintenance-mode", ""), false)))
             .filter(_ -> report.cluster().maintenanceMode())
-            // End maintenance only with all nodes online: one that stopped meanwhile may still run
-            // resources, and would be fenced.
+            // Advise ending maintenance only if all nodes are online. A node that stopped during
+            // the maintenance may still run resources, and would be fenced.
             .filter(_ -> cluster.nodes().stream().allMatch(one -> one.online() || !one.isMember()));
     return Stream.of(cleanups, bans, standbys, readies, maintenance).flatMap(all -> all).toList();
   }

@@ -43,8 +43,8 @@ public record ReportFilter(Visibility visibility) {
   }
 
   /**
-   * Filters a problem. If its summary quotes values from the CIB, the summary is masked, or built
-   * anew from the user's part of the CIB.
+   * Removes hidden names from a problem. A summary that quotes values from the CIB is masked, or
+   * built again from the part of the CIB that the user may read.
    */
   private Optional<Problem> problem(Problem one, StatusReport own) {
     Problem.Response response = one.response();

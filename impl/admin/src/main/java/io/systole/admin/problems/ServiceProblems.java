@@ -162,12 +162,12 @@ final class ServiceProblems {
                 .with(remedies.afterFailure(one.resource())));
   }
 
-  /** The failed monitor that began the outage, if its instance is not recovered yet. */
+  /** The failed monitor that began a service's outage; empty once the instance has recovered. */
   private Optional<FailedOperation> crash(Resource top) {
     return present(top).filter(one -> one.entry().intervalMillis() > 0);
   }
 
-  /** The newest failure that still keeps an instance of the service down, or off its node. */
+  /** The service's newest failure that still keeps an instance down, or banned from its node. */
   private Optional<FailedOperation> present(Resource top) {
     return failures.get(top.id()).stream()
         .filter(one ->
@@ -235,8 +235,8 @@ final class ServiceProblems {
   }
 
   /**
-   * The expected time until a service works; empty if an operation that it waits for is overdue. A
-   * service that waits without a running operation of its own may wait for any of them.
+   * The expected time until a service works; empty if an awaited operation is overdue. If the
+   * service waits and none of its own operations runs, all running operations count as awaited.
    */
   private Optional<Estimate> timeLeft(Resource top, Progress own) {
     List<RunningOperation> awaited =
@@ -248,10 +248,7 @@ final class ServiceProblems {
         : recovery.get().untilBack(top, 0);
   }
 
-  /**
-   * Simulates the rest of the recovery. The scheduler plans the running operations anew, and they
-   * take only their remaining time.
-   */
+  /** Simulates the rest of the recovery. Running operations take only their remaining time. */
   private Downtimes recovery(Element cib) {
     ClusterState rest =
         ClusterState.read(
@@ -276,8 +273,8 @@ final class ServiceProblems {
   }
 
   /**
-   * A quick test whether this unpromoted instance may be unfit for promotion. False if it has a
-   * promotion score and no ban of the promoted role exists; otherwise only a plan can decide.
+   * Whether an unpromoted instance may be unfit for promotion, judged without computing a plan.
+   * False if the instance has a promotion score and no constraint bans a promoted role.
    */
   private boolean mayLackReplica(Resource instance) {
     if (!instance.isPrimitive()

@@ -63,7 +63,7 @@ public record StatusReport(
   public record FailCount(
       String resource, String node, int count, int threshold, Optional<Instant> lastFailure) {}
 
-  /** The cluster undoes the last change at the deadline, unless these services run then. */
+  /** An automatic revert of the last change. It is due unless the services run at the deadline. */
   public record Revert(Instant deadline, ImmutableList<String> services) {}
 
   /**
@@ -125,7 +125,7 @@ public record StatusReport(
     return of(new StatusSummary(cib, nowEpochSeconds), List.of());
   }
 
-  /** The status of a user's visible part of the CIB. Its list of problems is left empty. */
+  /** The status from the part of the CIB that a user may read, with an empty list of problems. */
   public static StatusReport ofPart(Element cib) {
     StatusSummary summary = new StatusSummary(cib, Instant.now().getEpochSecond());
     return facts(summary, summary.present(), List.of());
@@ -163,7 +163,6 @@ public record StatusReport(
     return reported.withProblems(OutageBeginnings.added(reported.problems, session, state));
   }
 
-  /** This status with the reports of the daemons. */
   public StatusReport with(DaemonStatus reports) {
     return withProblems(Problems.with(this, reports, Instant.now()))
         .withDaemons(Optional.of(reports));

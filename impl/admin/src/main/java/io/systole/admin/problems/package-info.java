@@ -1,4 +1,4 @@
-/** The one list of all that needs attention, for every view of the cluster. */
+/** Lists the problems of a cluster. Every display of the cluster uses this one list. */
 @NullMarked
 package io.systole.admin.problems;
 

@@ -36,7 +36,7 @@ public record Progress(
   public static final Progress NONE =
       new Progress(ImmutableList.of(), ImmutableList.of(), ImmutableList.of());
 
-  /** The members without a controller, if the session's CIB is that of this node's cluster. */
+  /** The members without a controller. Empty if the session uses a file or another cluster. */
   public static List<String> missingControllers(Session session) throws AdminException {
     return session.redirection().isPresent() ? List.of() : session.cluster().missingControllers();
   }
@@ -49,8 +49,8 @@ public record Progress(
   }
 
   /**
-   * Finds the waiting operations. It computes a plan only if an operation may be waiting and the
-   * CIB has the attribute {@code have-quorum}.
+   * Finds the waiting operations. This takes a plan, which is computed only if an operation may be
+   * waiting and the CIB has the attribute {@code have-quorum}.
    */
   public static Progress of(
       Element cib,
@@ -102,7 +102,7 @@ public record Progress(
     return part(one -> one.concerns(name), (_, node) -> node.equals(name));
   }
 
-  /** The duties that {@code waiting} does not already list. */
+  /** The duties that are not already listed as waiting operations. */
   public List<OwedStep> otherDuties() {
     Set<OwedStep> listed =
         waiting.stream()

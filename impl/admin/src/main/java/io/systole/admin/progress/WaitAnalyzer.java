@@ -108,8 +108,9 @@ final class WaitAnalyzer {
   }
 
   /**
-   * Whether an action is a one-time operation of a configured resource. Orphans are skipped: a
-   * resource that access lists hide looks like an orphan, but the cluster does not stop it.
+   * Whether an action is a one-time operation of a configured resource. Orphans are skipped,
+   * because a resource that access lists hide looks like an orphan, whose planned stop never
+   * happens.
    */
   private boolean isOrder(Element action) {
     return action.is("rsc_op")
@@ -117,7 +118,7 @@ final class WaitAnalyzer {
         && Running.configured(live.cluster(), resource(action)).isPresent();
   }
 
-  /** Adds a cause to all actions that depend on an action, until they reach the cause limit. */
+  /** Adds a cause to each action that depends on {@code from} and has room for another cause. */
   private void spread(Synapse from, Cause cause) {
     Deque<Integer> open = new ArrayDeque<>(followers.get(from.actionId()));
     while (!open.isEmpty()) {

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public record WaitingAction(
     String resource, String operation, String node, ImmutableList<Cause> waitsFor) {
-  /** The most causes per action. An action can wait for all probes of a large cluster. */
+  /** The most causes kept per action, since one may wait for all probes of a large cluster. */
   static final int MAX_CAUSES = 8;
 
   private static final int MAX_NAMED = 3;
@@ -33,7 +33,7 @@ public record WaitingAction(
     CONTROLLER,
     /** The node may still hold the resource, so the ledger refuses the operation. */
     CLAIM,
-    /** The ledger refuses a migration, because the configuration does not allow its target node. */
+    /** The ledger refuses a migration to a node that the configuration does not allow. */
     TARGET
   }
 
@@ -135,7 +135,7 @@ public record WaitingAction(
         + claim.node();
   }
 
-  /** The waiting action for an order that the ledger refuses. */
+  /** Describes an operation that the ledger refuses as a waiting action. */
   static WaitingAction of(RefusedOrder order) {
     return new WaitingAction(
         order.resource(),

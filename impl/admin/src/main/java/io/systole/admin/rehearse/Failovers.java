@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 public record Failovers(ImmutableList<Failover> services) {
   public static final Failovers NONE = new Failovers(ImmutableList.of());
 
-  /** Up to this number of resources times nodes, a command simulates the losses itself. */
+  /** The largest cluster (resources times nodes) for which a command runs the simulation itself. */
   private static final int MAX_OWN_WORK = 300;
 
   private static final Comparator<Failover> WORSE =
@@ -93,7 +93,6 @@ public record Failovers(ImmutableList<Failover> services) {
             .collect(toImmutableList()));
   }
 
-  /** Asks whether each service can fail over after the loss of its node. */
   public record Losses(EngineFacts surroundings) implements CibQuestion<Failovers> {
     @Override
     public Class<Failovers> result() {
@@ -114,7 +113,7 @@ public record Failovers(ImmutableList<Failover> services) {
         && cluster.nodes().stream().noneMatch(node -> node.unclean() || node.pending());
   }
 
-  /** The fence devices that have failed their last test, or that have failed and run nowhere. */
+  /** The fence devices whose last test failed, or whose resource failed and runs nowhere. */
   private static ImmutableSet<String> brokenDevices(ClusterState cluster) {
     Stream<String> failed =
         cluster.failedOperations().stream()

@@ -45,8 +45,8 @@ final class FindingGrouper {
   }
 
   /**
-   * Records that these failures stop a service. The finding joins those with the same causes.
-   * Without a cause it is grouped by its remedies, and without those by its failures.
+   * Records that these failures stop a service. Findings are grouped by their causes, or else by
+   * their remedies, or else by their failures.
    */
   void add(Rehearsal.Stoppage stoppage, List<String> failures) {
     List<String> bond =
@@ -60,7 +60,7 @@ final class FindingGrouper {
     draft.remedies.add(stoppage.remedies());
   }
 
-  /** Adds a service that would survive these failures if the absent nodes were there. */
+  /** Records a service that these failures stop only because some nodes are already offline. */
   void addForAbsence(Rehearsal.Stoppage stoppage, List<String> failures, List<String> absent) {
     boolean one = absent.size() == 1;
     String cause = String.join(", ", absent) + (one ? " is" : " are") + " absent already";

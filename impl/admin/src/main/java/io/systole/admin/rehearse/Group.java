@@ -22,7 +22,7 @@ public record Group(
     List<String> remedies,
     List<String> partialRemedies) {
 
-  /** The most items listed before "and N more", and the most services given a line each. */
+  /** The most items in a list, and the most services that each get a line of their own. */
   private static final int MAX_LISTED = 3;
 
   /** One failure or a sequence of failures, and the services that stay down as a result. */
@@ -32,7 +32,7 @@ public record Group(
     }
   }
 
-  /** A line "X stays down if ..." per service, then further failures, causes and remedies. */
+  /** The lines of the report: "X stays down if ...", further failures, causes and remedies. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     List<String> others = new ArrayList<>();

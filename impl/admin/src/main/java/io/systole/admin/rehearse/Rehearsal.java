@@ -212,8 +212,8 @@ public final class Rehearsal {
   }
 
   /**
-   * The configuration changes that keep a service alive through these failures. The failures are
-   * simulated right after each change, before the service can move away.
+   * The configuration changes that keep a service alive through these failures. To test a change,
+   * the failures are simulated at once, before the change can move the service away.
    */
   private List<String> remedies(String service, List<Failure> failures) {
     Element settled = stage.cluster().cib();

@@ -43,7 +43,7 @@ record Remedy(String text, ImmutableList<CibEdit> edits) {
     this(text, ImmutableList.copyOf(edits));
   }
 
-  /** The changes to try for a service and for all resources that constraints tie to it. */
+  /** The configuration changes to try for a service and the resources constrained with it. */
   static List<Remedy> candidates(Element cib, String service) {
     Cib read = checked(cib);
     Set<String> tied = tiedTo(read, service);
@@ -121,7 +121,7 @@ record Remedy(String text, ImmutableList<CibEdit> edits) {
             adding.apply(monitor.with("role", "Promoted"))));
   }
 
-  /** Adds a fence device, also to the levels, since a node with levels uses no other device. */
+  /** Adds a fence device and fencing levels for it: a node with levels uses no other device. */
   private static Remedy device(Cib cib) {
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     edits.add(

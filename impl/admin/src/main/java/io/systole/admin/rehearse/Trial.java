@@ -43,7 +43,7 @@ final class Trial implements Playthrough.Conditions {
   private final Set<String> brokenDevices = new TreeSet<>();
   private final Set<String> unnoticed = new TreeSet<>();
 
-  /** The services on a remote node whose loss is not noticed. */
+  /** The services that are down because no monitor notices the loss of their remote node. */
   private final Set<String> stranded = new TreeSet<>();
 
   private ClusterState cluster;
@@ -111,7 +111,7 @@ final class Trial implements Playthrough.Conditions {
     return stage.timing().places(node);
   }
 
-  /** The cause of a result in which a node stays unclean. */
+  /** The text in {@code Result.causes} for a node that stays unclean. */
   static String unfenced(String node) {
     return node + " cannot be fenced";
   }
@@ -145,7 +145,7 @@ final class Trial implements Playthrough.Conditions {
     struck = voted(cluster);
     Set<String> hit = Set.copyOf(Services.lost(before, cluster));
     Playthrough played = Playthrough.from(struck, this);
-    // If a fencing in that recovery has cost the quorum, simulate the reaction to that too.
+    // A fencing during the recovery may cost the quorum. If so, simulate the reaction too.
     ClusterState after = voted(played.cluster());
     cluster = after.quorate() ? after : Playthrough.from(after, this).cluster();
     Set<String> stopped = new TreeSet<>(Services.lost(stage.cluster(), cluster));
@@ -198,7 +198,7 @@ final class Trial implements Playthrough.Conditions {
     }
   }
 
-  /** Fails a resource's monitor. From now on, {@code task} fails on that node too. */
+  /** Fails a resource's monitor. From now on, {@code task} also fails on the resource's node. */
   private void crash(String id, String task) {
     Optional<Resource> found =
         cluster.resources().stream()
@@ -269,7 +269,7 @@ final class Trial implements Playthrough.Conditions {
 
   /**
    * Whether the online nodes have quorum, assuming one vote per node; one of two nodes is enough.
-   * As long as no node is lost in the trial, the answer is true: a quorum device may be voting.
+   * Until the trial loses a node, quorum is assumed, because a quorum device may be voting.
    */
   private boolean hasUsualQuorum(ClusterState now) {
     List<Node> members = now.nodes().stream().filter(Node::isMember).toList();

@@ -89,7 +89,7 @@ public record SecretActions(String resource, String parameter, boolean local) {
       } else {
         String _ = secret.value();
       }
-      // Allow a plain value: after the deletion, a default or a template may supply one.
+      // After the deletion, a default or a template may give the parameter a plain value. Allow it.
       target.revealSecret();
       target.call(secret::delete, asIf(secret.removal(target.cib())));
       return secret.name() + " is deleted " + where();

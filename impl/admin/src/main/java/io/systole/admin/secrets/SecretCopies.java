@@ -78,8 +78,9 @@ public final class SecretCopies {
       """;
 
   /**
-   * A script that prints each secret's path, and its digest if that matches the value, with or
-   * without the newline that Pacemaker appends. It fails if the folder is inaccessible.
+   * A script that lists each secret as a path and a digest. The digest is omitted unless it matches
+   * the value, with or without the newline that Pacemaker appends. The script fails if the folder
+   * is inaccessible.
    */
   private static final String LIST =
       """
@@ -119,7 +120,7 @@ public final class SecretCopies {
 
   public record Name(String resource, String parameter) {}
 
-  /** Addresses the other cluster nodes. Remote nodes get secrets with each operation instead. */
+  /** Targets the other cluster nodes. A remote node receives secrets with each operation. */
   public SecretCopies(Session session, NodeConfiguration self, Element cib) {
     this.session = session;
     this.self = self;
@@ -128,7 +129,7 @@ public final class SecretCopies {
             .flatMap(configuration -> NodeDefinition.all(configuration).stream())
             .filter(node -> node.kind() == NodeKind.MEMBER)
             .map(NodeDefinition::name);
-    // A node enters the CIB only when it joins, and may run agents from then on.
+    // Include the nodes that have never joined: the CIB lacks them, but they may run agents later.
     Stream<String> ofEngine = self.engine().members().stream().map(one -> one.node().value());
     Set<String> seen = new HashSet<>(Set.of(NodeName.key(self.node().value())));
     this.nodes =

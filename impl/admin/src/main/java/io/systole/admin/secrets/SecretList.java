@@ -26,7 +26,7 @@ public record SecretList(ImmutableList<Entry> secrets) {
     MISSING,
     /** The stored digest does not match the value. */
     DAMAGED,
-    /** The file is intact, but its value differs from that on the first node with the secret. */
+    /** The file is intact, but has another value than the first node that stores this secret. */
     DIFFERENT,
     UNREACHABLE
   }

@@ -36,7 +36,6 @@ public final class StoredSecret {
   private final String resource;
   private final String parameter;
 
-  /** Code that reads or writes this node's secret files. */
   interface FileWork<R> {
     R run() throws Secrets.SecretException;
   }
@@ -165,7 +164,10 @@ public final class StoredSecret {
     return parameter + " of " + resource;
   }
 
-  /** This node's secret files. They belong to the cluster's user; access lists grant nothing. */
+  /**
+   * This node's secret files. Only root and the cluster's user may use them, whatever the access
+   * lists allow.
+   */
   static Secrets files(Session session) throws AdminException {
     if (session.actsForAnother()) {
       throw new AdminException(
@@ -176,7 +178,7 @@ public final class StoredSecret {
     return Secrets.of(session.configuration());
   }
 
-  /** Access to the other nodes' secrets. Fails for a copy of the CIB while this node runs. */
+  /** Access to the other nodes' secrets. A CIB file is accepted only while this node is down. */
   static SecretCopies copies(Session session) throws AdminException {
     NodeConfiguration node = session.configuration();
     if (!session.isOfFile() || Files.exists(node.socket("cib"))) {
@@ -204,7 +206,10 @@ public final class StoredSecret {
     change(withValue(cib(), Secrets.ELSEWHERE));
   }
 
-  /** Waits for an idle cluster first: until then, monitors and stops use the old parameters. */
+  /**
+   * Removes the secret's files once the cluster is idle. Until then, monitors and stops may still
+   * use the old parameters.
+   */
   private void removeFiles(SecretCopies copies) throws AdminException {
     if (session.cib().isLive()) {
       try {

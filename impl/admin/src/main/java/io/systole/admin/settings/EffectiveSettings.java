@@ -48,7 +48,10 @@ public final class EffectiveSettings {
         .collect(toImmutableList());
   }
 
-  /** A resource's settings, if it exists. A node-dependent parameter appears once per origin. */
+  /**
+   * A resource's settings of one kind; none if the resource does not exist. A parameter that
+   * differs between nodes appears once for each attribute set that supplies it.
+   */
   public ImmutableList<Setting> ofResource(String id, SetKind kind) {
     List<Element> path = CibFragments.path(cib, id).reversed();
     if (path.isEmpty()) {
@@ -102,15 +105,16 @@ public final class EffectiveSettings {
     return read(section(section, Source.OWN), kind, configuration.input());
   }
 
-  /** The values by name. For a parameter that depends on the node, the first value is used. */
+  /** The settings' values by name. If a parameter differs between nodes, the first value wins. */
   public static ImmutableMap<String, String> values(List<Setting> settings) {
     return settings.stream()
         .collect(ImmutableMap.toImmutableMap(Setting::name, Setting::value, (first, _) -> first));
   }
 
   /**
-   * A resource's meta-attributes: its own, its containers', then the resource defaults. Defaults
-   * that apply to a container win over those that apply only to the member's agent.
+   * A resource's meta-attributes. Its own values win over those of its containers, and these win
+   * over the resource defaults. Among the defaults, those that match a container win over those
+   * that match only the member's agent.
    */
   private ImmutableList<Setting> options(List<Layer> layers) {
     List<Setting> all = new ArrayList<>();

@@ -61,7 +61,6 @@ public record Setting(
         + (isStoredSecret() ? ", kept by cibsecret" : "");
   }
 
-  /** The setting with its origin on one line. */
   public String text() {
     String noun =
         switch (kind) {

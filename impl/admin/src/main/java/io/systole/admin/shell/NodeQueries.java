@@ -36,7 +36,7 @@ public final class NodeQueries {
     return answers(session, Element.of("ask-nodes").plus(question), nodes);
   }
 
-  /** Asks the nodes about agents. The right to read the whole CIB is not enough for this. */
+  /** Asks the nodes about agents. This needs more than the right to read the whole CIB. */
   public static List<Answer> askAgents(Session session, Element question, List<String> nodes)
       throws AdminException {
     return answers(session, Element.of(ValidationCall.REQUEST).plus(question), nodes);
@@ -65,8 +65,9 @@ public final class NodeQueries {
   }
 
   /**
-   * Fails if access lists restrict the user. The controller cannot see for whom this process acts,
-   * so the test is a query of the configuration history, which the CIB manager refuses such a user.
+   * Fails if access lists restrict the user. The controller cannot check that, because it does not
+   * know for whom this process acts. So this method queries the configuration history, which the
+   * CIB manager refuses to restricted users.
    */
   public static void requireUnrestricted(Session session) throws AdminException {
     String user = session.environment(CibAccess.USER_VARIABLE);

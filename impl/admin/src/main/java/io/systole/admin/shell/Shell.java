@@ -39,7 +39,6 @@ public interface Shell {
     return must(script, ByteSource.empty());
   }
 
-  /** The document that a script prints. */
   default Element document(String script) throws AdminException {
     return document(script, ByteSource.empty());
   }

@@ -46,7 +46,6 @@ public record SimulationResult(
     return steps.equals(other.steps) && before.equals(other.before) && after.equals(other.after);
   }
 
-  /** Asks for the result of {@code systole simulate}. */
   public record Simulated(Request request) implements CibQuestion<SimulationResult> {
     @Override
     public Class<SimulationResult> result() {

@@ -50,7 +50,7 @@ public final class Archive {
   private final List<String> nodes;
   private final Set<Timeline.Gap> gaps = new LinkedHashSet<>();
 
-  /** By node, how to ask it outside the cluster's connections: by ssh or from local files. */
+  /** For each node that does not answer through the cluster, the route by ssh or local files. */
   private final Map<String, Route> detours = new HashMap<>();
 
   /** Opens a shell on a node that does not answer through the cluster. */
@@ -79,7 +79,7 @@ public final class Archive {
         session, selection.names(session), Optional.of(ssh).filter(_ -> selection.ssh()));
   }
 
-  /** Answers a question from this node's files, for another node that has logged in by ssh. */
+  /** Answers a question about snapshots from local files. Other nodes call this through ssh. */
   public static Element answer(Session session, Element question) throws AdminException {
     session.requireOwnCluster();
     NodeQueries.requireUnrestricted(session);
@@ -115,8 +115,9 @@ public final class Archive {
   }
 
   /**
-   * Reads a snapshot, and masks its own passwords in its exit reasons, since later filters do not
-   * know old passwords. Empty, with a gap recorded, if the file is damaged or its node is gone.
+   * Reads a snapshot; empty, with a gap recorded, if the file is damaged or its node is gone. The
+   * snapshot's passwords are masked in its exit reasons here, because later filters do not know old
+   * passwords.
    */
   public Optional<Snapshot> read(SnapshotEntry kept) throws AdminException {
     return packed(kept)

@@ -11,7 +11,7 @@ import java.time.Instant;
  * @param name the snapshot's name, unique on its node
  * @param node the node that keeps the snapshot
  * @param dc the DC of that time
- * @param time the time by the clock of {@code node}; as {@code --at} it selects this snapshot
+ * @param time the time by the clock of {@code node}; pass it to {@code --at} to get this snapshot
  * @param version the version of the snapshot's CIB
  * @param steps the plan's steps; only those of the resource or node that a question names
  * @param otherSteps the number of the plan's other steps
@@ -27,9 +27,9 @@ public record Source(
     int otherSteps) {
 
   public enum Kind {
-    /** The input of a plan of the DC. */
+    /** The snapshot is the CIB from which the DC made a plan. */
     PLAN,
-    /** The CIB of a node after a change. */
+    /** The snapshot is a node's CIB as it was after a change. */
     STATE
   }
 
@@ -48,7 +48,6 @@ public record Source(
     return new Source(kind, name, node, dc, time, version, plain, otherSteps);
   }
 
-  /** The steps of a plan on one line. */
   public String stepsText() {
     String more = otherSteps == 1 ? "1 other step" : otherSteps + " other steps";
     if (steps.isEmpty()) {

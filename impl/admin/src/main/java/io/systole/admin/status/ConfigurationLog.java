@@ -48,8 +48,8 @@ public record ConfigurationLog(ImmutableList<Entry> entries) {
   }
 
   /**
-   * The newest entry before entry {@code number}. Only automatic changes can be missing between the
-   * two entries.
+   * The newest entry before entry {@code number}. If the numbers have a gap, the missing entries
+   * were automatic changes.
    */
   public Optional<Entry> before(long number) {
     return entries.stream().filter(one -> one.number() < number).findFirst();

@@ -141,12 +141,12 @@ public record DaemonStatus(
           .sorted(Comparator.comparing(AlertResult::alert).thenComparing(AlertResult::recipient))
           .collect(toImmutableList());
     } catch (AdminException e) {
-      // Omit the alert results. The rest of the status shows whether this node is down.
+      // Omit the alert results. If this node is down, the rest of the status shows that.
       return ImmutableList.of();
     }
   }
 
-  /** The nodes that JGroups has rejected. Corosync checks its own node list. */
+  /** The unknown nodes that JGroups has rejected. Always empty with Corosync. */
   private static ImmutableList<String> strangers(Session session, ClusterClient client) {
     try {
       return session.configuration().engine().type() == EngineType.JGROUPS

@@ -73,7 +73,8 @@ public record Dependency(
 
   /**
    * The orderings as dependencies. If a resource waits for only some of several others, the
-   * scheduler puts a pseudo action in between. That is replaced by direct dependencies here.
+   * scheduler orders them through a pseudo action. This method skips the pseudo action, and links
+   * the resources directly.
    */
   private static Stream<Dependency> orders(List<OrderingConstraint> orders) {
     ListMultimap<String, OrderingConstraint.End> beforePoint = ArrayListMultimap.create();
@@ -120,7 +121,7 @@ public record Dependency(
         one.score());
   }
 
-  /** An instance is named by its clone or bundle, as it has no element in the configuration. */
+  /** A resource's id. For an instance, which is not configured, the id of its clone or bundle. */
   private static String name(Resource resource) {
     return resource.top().isClone() || resource.top().isBundle()
         ? resource.top().id()

@@ -28,7 +28,7 @@ public record LocalNode(
     Optional<Boolean> hasCib) {
 
   /**
-   * The cluster for which the machine is set up.
+   * The cluster that this machine is configured to join.
    *
    * @param node the machine's node name in the cluster
    */

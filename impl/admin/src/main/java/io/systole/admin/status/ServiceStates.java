@@ -36,7 +36,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
   public enum State {
     /** A part of the service is active or promoted more often than allowed. */
     TOO_MANY,
-    /** The service does not work, and the cluster has no step that helps. */
+    /** The service does not work, and no planned step brings it back. */
     DOWN,
     /** The service does not work, and the cluster is about to start it. */
     STARTING,
@@ -111,7 +111,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     return of(plan.cluster(), plan);
   }
 
-  /** The services' states while operations run. {@code plan} has the steps that follow those. */
+  /** The services' states in {@code cluster}, with the steps after the running operations. */
   public static ServiceStates of(ClusterState cluster, Plan plan) {
     return of(
         cluster,

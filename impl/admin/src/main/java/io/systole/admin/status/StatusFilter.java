@@ -38,7 +38,10 @@ public record StatusFilter(Visibility visibility) {
         keep(own.deviceTests(), one -> visibility.shows(one.device())));
   }
 
-  /** The resource graph as the user may see it. Relations that the whole CIB lacks are dropped. */
+  /**
+   * The resource graph of the user's part of the CIB, without any relation that is absent from the
+   * graph of the whole CIB.
+   */
   public ResourceGraph graph(Element cib, long nowEpochSeconds) {
     ResourceGraph whole = ResourceGraph.of(cib, nowEpochSeconds);
     if (visibility.showsAll()) {
@@ -86,7 +89,7 @@ public record StatusFilter(Visibility visibility) {
             Optional.empty());
   }
 
-  /** Combines the definitions that the user can read with the states from the whole CIB. */
+  /** The resources that the user can read, each with its state according to the whole CIB. */
   private ImmutableList<ClusterStatus.Resource> resources(
       List<ClusterStatus.Resource> own, ClusterStatus whole) {
     return own.stream()

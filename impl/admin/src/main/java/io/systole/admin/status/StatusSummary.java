@@ -53,7 +53,7 @@ public final class StatusSummary {
     return Progress.of(cib, cluster, running, missingControllers);
   }
 
-  /** The state in which the running operations count as pending. */
+  /** The cluster's state, with the running operations as pending. */
   public ClusterState present() {
     return RunningOperations.any(cib)
         ? ClusterState.readPresent(

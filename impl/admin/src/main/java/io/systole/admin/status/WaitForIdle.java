@@ -35,8 +35,8 @@ import java.util.stream.Stream;
 public final class WaitForIdle {
 
   /**
-   * The CIB does not show whether the DC is idle. So the DC is asked when the CIB has not changed
-   * for this long.
+   * How long the CIB must be unchanged before the DC is asked whether it is idle. The CIB itself
+   * does not show whether the DC is idle.
    */
   private static final Duration STILL = Duration.ofSeconds(1);
 
@@ -46,8 +46,8 @@ public final class WaitForIdle {
 
   /**
    * Returns once all nodes have joined, and either the scheduler plans nothing or the DC reports
-   * that it is idle. The DC can be idle although the scheduler would plan more, because it
-   * postpones some further plans to its next recheck.
+   * that it is idle. The DC can be idle while the scheduler still finds work, because the DC
+   * postpones some plans until its next periodic recheck.
    */
   public static void await(ClusterClient cluster, Duration longest) throws AdminException {
     Element _ = until(cluster, longest, _ -> true);
@@ -166,7 +166,7 @@ public final class WaitForIdle {
     }
   }
 
-  /** Whether a cluster has work left. With {@code UNLESS_DC_RESTS}, only the DC can decide. */
+  /** Whether a cluster has work left. {@code UNLESS_DC_RESTS} means yes, unless the DC is idle. */
   public enum Work {
     NONE,
     UNLESS_DC_RESTS,
@@ -174,9 +174,10 @@ public final class WaitForIdle {
   }
 
   /**
-   * Whether a transition graph leaves the cluster work to do. Pseudo actions do not count, because
-   * they change nothing. A shutdown counts even if the DC is idle, because it goes on after the DC
-   * has ordered it. Running operations are read from the CIB, because the graph lacks them.
+   * Whether a CIB and its transition graph show work that is left. Pseudo actions do not count,
+   * because they change nothing. A node's shutdown counts even if the DC is idle, because the
+   * shutdown continues after the DC's order. Running operations are only in the CIB, not in the
+   * graph.
    */
   static Work work(Element cib, Element graph) {
     if (!nobodyIsComing(cib) || graph.descendants().anyMatch(action -> action.is("crm_event"))) {
@@ -195,8 +196,8 @@ public final class WaitForIdle {
   }
 
   /**
-   * Whether the cluster has work left. For a user with access lists the CIB manager decides, and
-   * its answer counts only if the CIB still equals {@code cib}.
+   * Whether the cluster has work left. For a user with access lists, the CIB manager answers. If
+   * the CIB no longer equals {@code cib} afterwards, work is assumed to be left.
    */
   private static Work work(ClusterClient cluster, Element cib, Optional<Set<String>> primitives)
       throws AdminException {
@@ -209,7 +210,7 @@ public final class WaitForIdle {
         : work(cib, cluster.schedule(cib));
   }
 
-  /** Whether the DC has nothing left to do for exactly this version of the CIB. */
+  /** Whether the DC reports that it is idle, and has exactly the version of {@code cib}. */
   private static boolean dcRests(ClusterClient cluster, Element cib) {
     try {
       String dc = cluster.controllerState().attribute("dc", "");
@@ -234,8 +235,8 @@ public final class WaitForIdle {
   }
 
   /**
-   * Asks whether work is left for the given primitives and the hidden members of their services.
-   * Without primitives, it asks about all resources.
+   * Asks whether work is left for some primitives, including the members of their services that the
+   * user cannot see. If {@code primitives} is empty, all resources count.
    */
   public record WorkLeft(Optional<Set<String>> primitives) implements CibQuestion<Work> {
     @Override

@@ -69,8 +69,8 @@ public record ReplicaWaits(Session session, Duration limit) {
   }
 
   /**
-   * Whether the replicas of these nodes, or a change of members, still have to catch up. False if
-   * the store needs consent or lacks quorum, since waiting cannot help then.
+   * Whether a replica on these nodes is still catching up, or the store is still changing its
+   * members. False if the store needs consent or lacks quorum, since waiting cannot help then.
    */
   static boolean isBehind(StoreStatus status, List<String> nodes) {
     if (status.waitsFor("needs-consent") || status.waitsFor("no-quorum")) {
@@ -83,15 +83,18 @@ public record ReplicaWaits(Session session, Duration limit) {
             .anyMatch(one -> one != StoreStatus.Standing.IN && one != StoreStatus.Standing.OFFLINE);
   }
 
-  /** Whether the membership is as wanted. A store of an older version records no members. */
+  /**
+   * Whether the store has finished adding ({@code member}) or removing the node. Always true for an
+   * older version of the store, which records no members.
+   */
   static boolean hasChanged(StoreStatus status, String node, boolean member) {
     return status.members().isEmpty()
         || (!status.changing() && status.members().contains(node) == member);
   }
 
   /**
-   * Waits until {@code done} holds, and returns whether it does. A need for consent ends the wait
-   * at once. Also true if there is no store, or if its replica refuses to report a status.
+   * Waits until {@code done} holds or the store needs consent, and returns whether {@code done}
+   * holds. Returns true if there is no store, or if the local replica refuses to report a status.
    */
   private boolean await(String awaited, Predicate<Optional<StoreStatus>> done)
       throws AdminException {
@@ -108,7 +111,7 @@ public record ReplicaWaits(Session session, Duration limit) {
       }
       return done.test(last);
     } catch (AdminException refused) {
-      // A replica of the release ca69ddff has no status, and still has to be updated.
+      // A replica of release ca69ddff refuses the status request. That must not block its update.
       session.caller().notices().accept("not waiting for " + awaited + ": " + refused.getMessage());
       return true;
     }

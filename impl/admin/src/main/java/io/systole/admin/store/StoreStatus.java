@@ -33,15 +33,15 @@ public record StoreStatus(
     ImmutableList<Replica> replicas,
     ImmutableList<String> warnings,
     Optional<String> closedPort) {
-  /** The fraction of the size limit from which the status warns. */
+  /** The status has a warning once the store has used this fraction of its size limit. */
   private static final double NEARLY_FULL = 0.9;
 
   /**
-   * The reason for a wait.
+   * Why a replica does not serve requests.
    *
    * @param reason {@code starting}, {@code catching-up}, {@code no-quorum}, {@code needs-peer},
    *     {@code needs-consent} or {@code out}
-   * @param text sentences with the remedy
+   * @param text an explanation and the remedy, as sentences
    */
   public record Waiting(String reason, String text) {}
 
@@ -90,7 +90,7 @@ public record StoreStatus(
   }
 
   /**
-   * Reads the answer of a replica.
+   * Reads a replica's answer to {@code <store-status>}.
    *
    * @param configuredBytes the size limit to use if the store reports none yet
    */

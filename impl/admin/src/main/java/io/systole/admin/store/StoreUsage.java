@@ -9,15 +9,15 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * The applications and leases that use the store. Users with access lists may not read this,
- * because it names keys.
+ * The applications and leases that use the store. The record names keys, so users with access lists
+ * may not read it.
  *
  * @param applications the 64 largest applications
  * @param leases the 64 shortest leases that hold keys, one per duration and folder
  */
 public record StoreUsage(ImmutableList<Application> applications, ImmutableList<Held> leases) {
   /**
-   * The keys with a prefix.
+   * The space that one application uses. An application is the set of keys with one prefix.
    *
    * @param prefix empty for the keys without a folder
    * @param maxBytes the application's own quota, or 0 if it shares the remaining space

@@ -25,13 +25,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the event that caused each event. For that, each decision of the DC records its operations,
- * the duties that it continues, and what has changed since the plan before. Cause and effect are
- * often recorded on different nodes, so only the merged journal has both.
+ * Finds the cause of each event. This relies on the details that the DC records with each decision:
+ * its operations, the duties that it continues, and the changes since the previous plan. Cause and
+ * effect are often recorded on different nodes, so the input is the merged journal.
  */
 final class Causes {
 
-  /** A clean-up is sorted this much earlier, since the DC's reaction may be recorded before it. */
+  /** How much earlier a clean-up is dated, since the DC's reaction may be recorded first. */
   private static final Duration CLEANUP_LEAD = Duration.ofMillis(250);
 
   /** The kinds of change on a node that {@link ClusterEvent.News} lists for a plan. */
@@ -45,7 +45,7 @@ final class Causes {
 
   private final Map<String, String> causes = new HashMap<>();
 
-  /** By service, its last unrepaired failure or node loss, or the clean-up that cleared that. */
+  /** By service, the last unrepaired failure or node loss. A later clean-up replaces the entry. */
   private final Map<String, JournalEntry> ofService = new HashMap<>();
 
   /** By node, the last event on the way to its fencing, such as its loss or a fencing request. */
@@ -57,12 +57,12 @@ final class Causes {
   private final Table<Topic, String, JournalEntry> news = HashBasedTable.create();
   private final NavigableMap<CibVersion, JournalEntry> changes = new TreeMap<>();
 
-  /** By primitive and step, the decision that planned the step. It is removed when that ends. */
+  /** By primitive and step, the decision that planned the step, until the step has ended. */
   private final Table<String, Step, JournalEntry> steps = HashBasedTable.create();
 
   /**
-   * By primitive, the decision behind its last operation. {@code withoutBasis} has the decisions
-   * that were recorded without steps.
+   * By primitive, the decision that caused the primitive's last operation. The map {@code
+   * withoutBasis} has the decisions that were recorded without steps.
    */
   private final Map<String, JournalEntry> followed = new HashMap<>();
 
@@ -152,7 +152,7 @@ final class Causes {
     if (task != Task.MONITOR) {
       link(entry, decision(operation));
     } else if (operation.isProbe()) {
-      // A probe that finds a resource makes its planned start needless.
+      // If a probe finds the resource running, the planned start never happens.
       steps.remove(
           ClusterEvent.primitive(operation.resource()),
           new Step(Task.START.word(), operation.node()));
@@ -173,8 +173,9 @@ final class Causes {
   }
 
   /**
-   * Whether the success of {@code task} repairs a failure or loss, so that it no longer counts as
-   * the cause of new decisions. The rest of the recovery is traced through the ledger's duties.
+   * Whether a successful {@code task} repairs the failure or loss {@code trouble}, which is then no
+   * longer a cause of new decisions. Later steps of the recovery are linked through the ledger's
+   * duties.
    */
   private static boolean isRepaired(JournalEntry trouble, Task task) {
     List<Interruption> lost =
@@ -202,7 +203,7 @@ final class Causes {
     Optional<JournalEntry> decision =
         Optional.ofNullable(steps.remove(id, new Step(operation.operation(), operation.node())));
     followed.compute(id, (_, _) -> decision.orElse(null));
-    // Older versions record a repeated decision only once, so guess the cause.
+    // Older versions do not record a decision again when they repeat it, so guess the cause.
     return decision.or(() ->
         newest(
             Stream.concat(
@@ -215,7 +216,7 @@ final class Causes {
     Map<String, JournalEntry> earlier = new HashMap<>();
     for (JournalEntry entry : plan) {
       own(entry).ifPresent(one -> troubles.merge(family(entry), one, Causes::newer));
-      // Find the earlier cause by service too: a family's members change with its remote nodes.
+      // Look the earlier cause up by service too, since remote nodes can change a family.
       names(entry)
           .flatMap(name -> Stream.ofNullable(planned.get(name)))
           .forEach(one -> earlier.merge(family(entry), one, Causes::newer));
@@ -228,7 +229,7 @@ final class Causes {
                       own(entry).or(() -> Optional.ofNullable(troubles.get(family))).stream(),
                       basis(entry).stream().flatMap(basis -> events(basis.news()))))
               .or(() -> basis(entry).filter(Basis::owed).map(_ -> earlier.get(family)))
-              // Else blame any failure in this plan: its recovery may take this family's capacity.
+              // Else blame any failure in this plan, whose recovery may have displaced this family.
               .or(() -> newest(troubles.values().stream()));
       link(entry, cause);
       names(entry).forEach(name -> planned.compute(name, (_, _) -> cause.orElse(null)));
@@ -254,8 +255,8 @@ final class Causes {
   }
 
   /**
-   * The failure or node loss that hit the decision's service. For a decision about a node, the loss
-   * of that node or a failure on it.
+   * The failure or node loss that hit a decision's service. If the decision is about a node, that
+   * node's loss, or a failure on that node.
    */
   private Optional<JournalEntry> own(JournalEntry entry) {
     Decided decided = (Decided) entry.event();

@@ -18,7 +18,7 @@ final class EventMerger {
 
   private EventMerger() {}
 
-  /** One entry per event, each with an id of its own. */
+  /** Merges the entries into one per event, and makes their ids unique. */
   static List<JournalEntry> merged(List<JournalEntry> entries) {
     Set<List<String>> unnamed = unnamedOperations(entries);
     ListMultimap<String, JournalEntry> byKey =
@@ -45,8 +45,8 @@ final class EventMerger {
   }
 
   /**
-   * The operations that an older version recorded without an id. Their copies from the CIB cannot
-   * be matched with them, and are dropped.
+   * The operations that an older version recorded without an id. The entries that were copied from
+   * the CIB cannot be matched with these operations, so such copies are dropped.
    */
   private static Set<List<String>> unnamedOperations(List<JournalEntry> entries) {
     Set<String> newer =
@@ -92,8 +92,8 @@ final class EventMerger {
   }
 
   /**
-   * Merges the records that have one key. View ids repeat after all nodes were stopped, so a second
-   * record of a view or loss from the same node is a new event.
+   * Merges records with the same key into events. View ids are reused after all nodes were stopped.
+   * So if one node has recorded the same view or loss twice, these are two events.
    */
   private static List<JournalEntry> occurrences(List<JournalEntry> records) {
     List<JournalEntry> found = new ArrayList<>();

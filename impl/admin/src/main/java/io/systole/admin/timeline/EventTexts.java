@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Describes events in readable text. Scripts match the forms that also appear in the logs. */
+/** Describes events in readable text. Scripts rely on the texts that also appear in the logs. */
 public final class EventTexts {
 
   /** The form of times in logs and timelines. */

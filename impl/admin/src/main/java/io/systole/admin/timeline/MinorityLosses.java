@@ -7,15 +7,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds the node losses that only a cut-off node recorded, while the services went on. */
+/** Finds false node losses: a cut-off node records the others as lost, though they went on. */
 final class MinorityLosses {
 
-  /** The two sides of a split notice it within this time of each other. */
+  /** The most time between the moments at which the two sides of a partition notice the split. */
   private static final Duration NOTICE = Duration.ofMinutes(1);
 
   private MinorityLosses() {}
 
-  /** The ids of node losses seen without quorum, by a node that the others lost at that time. */
+  /**
+   * The ids of the losses that a node without quorum recorded at about the time when the nodes with
+   * quorum recorded the loss of that node.
+   */
   static Set<String> seenFromMinority(List<JournalEntry> entries) {
     List<JournalEntry> withQuorum = losses(entries, true);
     return losses(entries, false).stream()

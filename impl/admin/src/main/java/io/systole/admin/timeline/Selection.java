@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 public record Selection(
     TimeSpan span, List<String> nodes, List<String> hidden, long maxBytes, boolean ssh) {
 
-  /** The most bytes per node. Even with XML escapes, they fit the size limit of a document. */
+  /** The most bytes to fetch per node. Even with XML escapes, they fit into one XML document. */
   private static final long MAX_PER_NODE = 20_000_000;
 
   public List<String> names(Session session) throws AdminException {
@@ -31,7 +31,7 @@ public record Selection(
     return Math.min(MAX_PER_NODE, maxBytes / Math.max(1, names(session).size()));
   }
 
-  /** The command line options that make another node print its own data for this selection. */
+  /** The command line options with which another node prints only its own part of the data. */
   public String partOptions(Session session) throws AdminException {
     return "--part -S --max-size "
         + share(session) / 1e6

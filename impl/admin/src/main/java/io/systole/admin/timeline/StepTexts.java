@@ -12,7 +12,7 @@ public final class StepTexts {
 
   private static final String ROLE = "(?:(Promoted|Unpromoted|Started|Stopped|Unknown) )?";
 
-  /** Captures verb, resource, role, node, next role, next node, role of a move, and the rest. */
+  /** Parses a step into: verb, resource, role, node, next role, next node, moved role, rest. */
   private static final Pattern STEP =
       Pattern.compile(
           "(\\S+) (\\S+) \\( "
@@ -24,7 +24,7 @@ public final class StepTexts {
               + "\\)(.*)",
           Pattern.DOTALL);
 
-  /** An instance's number, which is removed because it may change in the next plan. */
+  /** Matches the ":0" of a clone instance. It is removed, as it may change in the next plan. */
   private static final Pattern NUMBER = Pattern.compile("(?<=[\\w.-]):\\d+(?=[ ,;']|$)");
 
   private StepTexts() {}

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** The time that a report is about. */
 public record TimeSpan(Instant from, Instant to) {
 
-  /** The fraction of a second, as the timeline prints it. */
+  /** Matches the fraction of a second in a time, such as ".123" in the timeline's output. */
   private static final Pattern FRACTION = Pattern.compile("(?<=:\\d\\d:\\d\\d)[.,](\\d+)");
 
   /** Reads both ends; see {@link #time}. */

@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Finds the periods in which no node ran, after the last node had not shut down cleanly. */
+/**
+ * Finds the losses of all nodes: periods in which no node ran, because the last running node went
+ * down without a clean shutdown.
+ */
 final class TotalLosses {
 
   private TotalLosses() {}
@@ -24,7 +27,7 @@ final class TotalLosses {
   /**
    * A period in which a node is known to have been running.
    *
-   * @param start the node's start; empty if that precedes the journal
+   * @param start the event of the node's start; empty if the journal begins later
    * @param afterLoss the node's next start, if the node did not shut down cleanly
    */
   private record Run(Optional<JournalEntry> start, Instant end, Optional<NodeStarted> afterLoss) {
@@ -51,7 +54,7 @@ final class TotalLosses {
         Instant lastSign = last.get().end();
         last.get()
             .afterLoss()
-            // Not a total loss if a survivor's journal is unread: that node kept the cluster up.
+            // Require the survivors' journals: an unread survivor may have kept the cluster up.
             .filter(start -> read.containsAll(start.survivors()))
             .map(start -> loss(lastSign, start, run.start().orElseThrow()))
             .ifPresent(loss -> losses.add(EventMerger.unique(loss, ids)));
@@ -63,7 +66,7 @@ final class TotalLosses {
     return losses;
   }
 
-  /** The event "all nodes were lost". Its id has the last epoch, which all lost nodes share. */
+  /** The event "all nodes were lost". Its id uses the last epoch, which the lost nodes share. */
   private static JournalEntry loss(Instant lastSign, NodeStarted ofLost, JournalEntry first) {
     return new JournalEntry(
         "all-lost-in-" + ofLost.lastRun().orElseThrow().epoch(),
@@ -89,7 +92,8 @@ final class TotalLosses {
         open.put(one.node(), new Run(Optional.of(one), one.time(), Optional.empty()));
         stopping.remove(one.node());
       } else {
-        // End the period when the shutdown begins, so it does not outlast nodes that saw it leave.
+        // End a node's period as its shutdown begins, so it ends before those of the nodes that saw
+        // the node leave.
         Instant end = stopping.getOrDefault(one.node(), one.time());
         open.put(one.node(), new Run(run.flatMap(Run::start), end, Optional.empty()));
         if (one.event() instanceof ClusterEvent.NodeStopping) {
@@ -106,14 +110,18 @@ final class TotalLosses {
     return next.lastRun()
         .map(lost -> {
           Instant sign = Comparators.max(lost.lastSign(), run.map(Run::end).orElse(Instant.MIN));
-          // End the period before the next start, even if the clock was behind after the boot.
+          // End the period before the node's next start, even if its clock was behind after the
+          // boot.
           Instant end = Comparators.min(sign, next.since().minusMillis(1));
           return new Run(run.flatMap(Run::start), end, Optional.of(next));
         })
         .or(() -> run);
   }
 
-  /** Only the controller's events count: other daemons may record events before it starts. */
+  /**
+   * Whether an entry proves that its node was running. Only the controller's events count, because
+   * other daemons may record events before the controller starts.
+   */
   private static boolean isSignOfLife(JournalEntry entry) {
     return entry.role().equals("controller")
         && !(entry.event() instanceof NodeStarted)

@@ -43,7 +43,7 @@ final class Activations {
     return byPlace.containsKey(new Place(primitive.nameOnNodes(), node.name()));
   }
 
-  /** The configured ids of the primitives whose start, reload or promotion this one waits for. */
+  /** The configured ids of the primitives that must start, reload or be promoted first. */
   List<String> before(Resource primitive, Node node) {
     Synapse own = byPlace.get(new Place(primitive.nameOnNodes(), node.name()));
     if (own == null) {
@@ -66,7 +66,7 @@ final class Activations {
         .toList();
   }
 
-  /** The id of an action's primitive. Empty for a fence device: no agent's check needs one. */
+  /** The id of an action's primitive. Empty for fence devices, which no validation depends on. */
   private static Optional<String> service(Element action) {
     return action
         .child("primitive")

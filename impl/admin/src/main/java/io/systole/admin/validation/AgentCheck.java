@@ -13,7 +13,7 @@ public enum AgentCheck {
     return forced ? WARNS : REFUSES;
   }
 
-  /** Combines the checks of two actions in one change. If either only warns, the result does. */
+  /** Combines the checks of two actions in one change. {@code WARNS} wins over the others. */
   public AgentCheck and(AgentCheck other) {
     return this == NONE || other == WARNS ? other : this;
   }

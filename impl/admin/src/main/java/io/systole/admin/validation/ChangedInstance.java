@@ -80,8 +80,9 @@ record ChangedInstance(
   }
 
   /**
-   * Whether the change fails if the agent rejects these values. That needs a running resource whose
-   * restart waits for no other start, because the agent checks the node as it is now.
+   * Whether the agent's rejection of these values refuses the change. That is so only if a running
+   * resource restarts without waiting for another start, because the agent checks the node in its
+   * present state.
    */
   boolean isDecisive() {
     return restarts && awaited.isEmpty();
@@ -90,7 +91,7 @@ record ChangedInstance(
   /** The {@code validate-all} call for these values; empty if the node is not reachable now. */
   Optional<ValidationCall> call(Values values) {
     Map<String, String> all = new HashMap<>();
-    // OCF 1.1: at this level the agent also looks at the machine.
+    // OCF 1.1: at check level 10, validate-all examines the machine as well as the parameters.
     all.put("OCF_CHECK_LEVEL", "10");
     all.putAll(values.parameters());
     all.putAll(SideEffects.of(values.agent()).replaced());
@@ -107,7 +108,7 @@ record ChangedInstance(
                 ImmutableSortedMap.copyOf(all)));
   }
 
-  /** The changed parameters that are not validated, since the agent would change files for it. */
+  /** The changed parameters that stay unchecked, since checking them would change files. */
   List<String> withheld() {
     return SideEffects.of(wanted.agent()).unchecked().stream()
         .filter(name ->

@@ -24,8 +24,9 @@ public record Objections(ImmutableList<String> refusals, ImmutableList<String> w
   public static final Objections NONE = new Objections(ImmutableList.of(), ImmutableList.of());
 
   /**
-   * The exit codes with which an agent states that a start has to fail. Some agents always return
-   * some other error, so any other code counts only if the resource's present values pass.
+   * The exit codes with which an agent states that a start has to fail. Some agents return another
+   * error for any values, so another error counts only if the agent accepts the resource's present
+   * values.
    *
    * <p>Source: OCF Resource Agent API 1.1.
    */
@@ -37,7 +38,7 @@ public record Objections(ImmutableList<String> refusals, ImmutableList<String> w
           OcfResult.NOT_CONFIGURED);
 
   /**
-   * Asks the agents about a {@code <change>}. No agent runs unless the user may make it.
+   * Has the agents validate the values of a {@code <change>}, if the user may make the change.
    *
    * @param now the time in seconds since 1970
    */
@@ -86,7 +87,7 @@ public record Objections(ImmutableList<String> refusals, ImmutableList<String> w
     return new Objections(refusals.all(), warnings.all());
   }
 
-  /** All objections as warnings. Fails instead if {@code check} refuses rejected values. */
+  /** All objections as warnings. Fails if there is a refusal and {@code check} is REFUSES. */
   public ImmutableList<String> judged(AgentCheck check) throws AdminException {
     if (check == AgentCheck.REFUSES && !refusals.isEmpty()) {
       throw new AdminException(

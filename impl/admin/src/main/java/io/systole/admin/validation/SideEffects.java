@@ -21,7 +21,7 @@ record SideEffects(ImmutableMap<String, String> replaced, ImmutableList<String> 
           ImmutableMap.of("rep_mode", "none"),
           ImmutableList.of("master_ip", "node_list", "rep_mode", "tmpdir"));
 
-  /** A copy of an agent under another provider has the same effects. */
+  /** The side effects of an agent. The provider is ignored, since a copy behaves the same. */
   static SideEffects of(AgentName agent) {
     return agent.type().equals("pgsql") ? PGSQL : NONE;
   }

@@ -21,7 +21,6 @@ final class ValidationMessages {
 
   private final Visibility visibility;
 
-  /** For each sentence, the nodes that it applies to. */
   private final SetMultimap<Sentence, String> nodes = LinkedHashMultimap.create();
 
   private boolean leftOut;
@@ -107,7 +106,7 @@ final class ValidationMessages {
         : names.getFirst() + " and " + (names.size() - 1) + " others";
   }
 
-  /** Whether the user may read all that the agent may quote: its parameters and its node. */
+  /** Whether the user may see the parameters and the node, which the agent's message may quote. */
   private boolean showsValues(ChangedInstance one) {
     if (visibility.showsCluster()) {
       return true;

@@ -102,7 +102,7 @@ public final class OrderingLoops {
     }
   }
 
-  /** Removes the vertices that are neither on a loop nor behind one, to shorten the search. */
+  /** Removes the vertices that no loop leads to. That shortens the search for loops. */
   private void prune() {
     Deque<Point> open = new ArrayDeque<>(waits.nodes());
     while (!open.isEmpty()) {

@@ -5,10 +5,10 @@ import io.systole.node.access.CibQuestions;
 
 /**
  * A question whose answer depends on the whole CIB. A caller who may read the whole CIB computes
- * the answer. For any other caller, the CIB manager computes and filters it.
+ * the answer. For any other caller, the CIB manager computes and filters the answer.
  *
- * <p>A question is a public record beside its result. The CIB manager answers only the questions
- * that {@code QuestionServer} lists.
+ * <p>Declare a question as a public record next to its result type. The CIB manager answers only
+ * the questions that {@code QuestionServer} lists.
  *
  * @param <R> the type of the result, a public record or enum
  */
@@ -18,7 +18,7 @@ public interface CibQuestion<R> {
 
   R answer(CibView view) throws AdminException;
 
-  /** Answers a question that has to ask the nodes. By default the controller is not used. */
+  /** Answers the question. Override this to ask the nodes through {@code controller}. */
   default R answer(CibView view, CibQuestions.Controller controller) throws AdminException {
     return answer(view);
   }

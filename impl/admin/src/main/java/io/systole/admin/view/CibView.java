@@ -28,7 +28,7 @@ public final class CibView {
     return new CibView(whole, whole, Optional.empty());
   }
 
-  /** The view of a user with access lists. Fails if the user may read nothing. */
+  /** The view of a user whom access lists restrict. Fails if the user may read nothing. */
   public static CibView of(Cib whole, CibUser user) throws AdminException {
     Cib seen =
         seen(whole, user)

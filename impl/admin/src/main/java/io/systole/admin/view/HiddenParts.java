@@ -35,8 +35,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Protects the parts of the CIB that are hidden from a user against that user's edits. The CIB
- * manager computes this, because it has the whole CIB.
+ * Keeps a user's edits from affecting the parts of the CIB that the user cannot see. The checks run
+ * in the CIB manager, which has the whole CIB.
  *
  * @param shared the ids of visible elements to which hidden elements refer
  */
@@ -85,8 +85,9 @@ public record HiddenParts(Set<String> shared) {
   }
 
   /**
-   * Fails if a hidden member, or a hidden set of a member, overrules the container's new value.
-   * Only {@code target-role} and {@code is-managed} are compared, which plans reveal anyway.
+   * Fails if the new meta-attribute of a group or clone would be overruled by a member's value that
+   * the user cannot see. Only {@code target-role} and {@code is-managed} are compared, since plans
+   * reveal their values anyway.
    */
   public static void checkMembers(CibView view, String id, String name, String value)
       throws AdminException {
@@ -99,7 +100,7 @@ public record HiddenParts(Set<String> shared) {
             .filter(one -> CibFragments.isResource(one) && !one.id().equals(id))
             .toList();
     for (Element member : members) {
-      // Skip a visible member's template and id-refs, since the edit overrules their values.
+      // For a visible member, skip its template and id-refs: the edit overrules their values.
       boolean hidden = seen.find(member.id()) == null;
       UnaryOperator<Element> resolved = hidden ? whole::resolve : one -> one;
       if ((hidden ? whole.withTemplate(member) : member)
@@ -114,7 +115,10 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /** Fails if the user cannot see that a program owns a part: {@code apply} would delete it. */
+  /**
+   * Fails if the user cannot see which settings programs write. {@code apply} would delete those
+   * settings.
+   */
   public static void checkAuthors(CibView view) throws AdminException {
     if (Authors.areHidden(view.whole(), view.visibility().seen())) {
       throw refusal(
@@ -136,7 +140,10 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /** A question that fails if a member's hidden value would overrule this new meta-attribute. */
+  /**
+   * A question that fails if a member's hidden value would overrule a new meta-attribute of the
+   * member's group or clone.
+   */
   public record Throughout(String id, String name, String value)
       implements CibQuestion<Visibility.Extent> {
     @Override
@@ -151,7 +158,7 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /** A question that fails if the caller cannot see which configuration parts programs own. */
+  /** A question that fails if the caller cannot see which settings are written by programs. */
   public record Owners() implements CibQuestion<Visibility.Extent> {
     @Override
     public Class<Visibility.Extent> result() {
@@ -180,7 +187,7 @@ public record HiddenParts(Set<String> shared) {
     }
   }
 
-  /** By primitive, the names of its own and inherited {@code <nvpair>}s with a matching id. */
+  /** For each primitive, the names of its own and inherited pairs whose id matches {@code ids}. */
   private static SetMultimap<String, String> names(Element cib, Predicate<String> ids) {
     SetMultimap<String, String> found = LinkedHashMultimap.create();
     References references = References.of(cib);
@@ -210,8 +217,8 @@ public record HiddenParts(Set<String> shared) {
   }
 
   /**
-   * Fails if a new setting replaces a secret, or is overruled by a hidden one. The values are not
-   * compared, since a refusal could then confirm a user's guess of the hidden value.
+   * Fails if a new setting replaces a secret, or is overruled by a hidden setting. The check
+   * ignores the values, since a refusal could otherwise confirm a user's guess of the hidden value.
    */
   private static void check(Setting written, EffectiveSettings before, boolean overruled)
       throws AdminException {

@@ -11,7 +11,6 @@ public final class QuestionCodec {
 
   private QuestionCodec() {}
 
-  /** An {@link AdminException} in a message. */
   public record Refused(AdminException.Kind kind, String problem, String remedy) {}
 
   public static Element write(CibQuestion<?> question) {
@@ -56,8 +55,8 @@ public final class QuestionCodec {
   }
 
   /**
-   * Messages name a question by its class, without the suffix "Question". Only classes whose name
-   * would clash with another have that suffix.
+   * A question's name in messages: the class name without "Question". A class has that suffix only
+   * to avoid a clash with another class.
    */
   private static String name(Class<?> question) {
     return question.getSimpleName().replace("Question", "");

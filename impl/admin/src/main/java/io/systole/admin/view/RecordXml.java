@@ -78,7 +78,7 @@ final class RecordXml {
     return read(type, () -> type, xml);
   }
 
-  /** Reads a value of the interface {@code type} as the class from {@code implementation}. */
+  /** Reads a value of the interface {@code type}. {@code implementation} gives the class. */
   static <T> T read(Class<T> type, Supplier<Class<?>> implementation, Element xml)
       throws AdminException {
     try {

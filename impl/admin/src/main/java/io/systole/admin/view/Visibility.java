@@ -42,7 +42,7 @@ public final class Visibility {
   /** The hidden names of resources, nodes, constraints, rules and tickets. */
   private final Set<String> hiddenNames = new HashSet<>();
 
-  /** The resources and nodes whose part of the status is hidden. */
+  /** The resources and nodes whose entries in the status section are hidden. */
   private final Set<String> hiddenStates = new HashSet<>();
 
   private final Map<String, Element> readable = new HashMap<>();
@@ -83,7 +83,7 @@ public final class Visibility {
         AdminException.Kind.NOT_ALLOWED, result + " needs the right to read the whole CIB", "");
   }
 
-  /** The visibility across a change: a name is hidden if either side hides it. */
+  /** Combines the visibilities before and after a change. A name hidden in either is hidden. */
   public Visibility plus(Visibility after) {
     Visibility both = new Visibility(after.seen, Comparators.min(extent, after.extent));
     for (Visibility side : List.of(this, after)) {
@@ -91,7 +91,7 @@ public final class Visibility {
       both.hiddenStates.addAll(side.hiddenStates);
       both.readable.putAll(side.readable);
     }
-    // A name that was visible before stays visible, even if the change deletes its resource.
+    // Exception: a name that was visible stays so, even if the change deletes its resource.
     both.hiddenNames.removeIf(name -> readable.containsKey(name) && shows(name));
     return both;
   }
@@ -152,7 +152,7 @@ public final class Visibility {
     Set<String> recorded =
         values(parts(seen, "status").filter(one -> one.is("lrm_resource")), "id");
     for (Resource resource : state.resources()) {
-      // A bundle's part or a guest's connection is as visible as the resource it derives from.
+      // A resource generated for a bundle or guest is visible if that bundle or guest is visible.
       String source =
           (configured.contains(resource.configId())
                   ? resource

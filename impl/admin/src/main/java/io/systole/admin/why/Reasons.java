@@ -95,7 +95,6 @@ public record Reasons(
             .collect(toImmutableList()));
   }
 
-  /** Asks for the reasons about one resource or node. */
   public record WhyQuestion(
       String name, Optional<String> node, Origin origin, List<String> missingControllers)
       implements CibQuestion<Reasons> {
@@ -140,7 +139,7 @@ public record Reasons(
         .orElse("an instance of " + id);
   }
 
-  /** The inputs of an explanation. {@code described} selects the primitives it may describe. */
+  /** The inputs of an explanation. Only primitives that match {@code described} are described. */
   public record Basis(Plan plan, Progress progress, Predicate<Resource> described) {}
 
   /** Explains a resource, or else a node. Only the primitives that the basis selects appear. */
@@ -191,7 +190,7 @@ public record Reasons(
     return step.from().equals(Optional.of(node)) || step.to().equals(Optional.of(node));
   }
 
-  /** The instances of an anonymous clone count as one resource. */
+  /** Whether {@code one} belongs to {@code asked}. Anonymous instances count as one resource. */
   private static boolean isPart(@Nullable Resource one, Resource asked) {
     return one != null && (one.isWithin(asked) || one.configId().equals(asked.configId()));
   }
