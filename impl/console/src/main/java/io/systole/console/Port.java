@@ -38,7 +38,7 @@ record Port(HttpListener listener, Address address) {
       tls = Optional.of(files.context());
       names.addAll(files.names());
     }
-    // Browsers use loopback names through a tunnel. No other web site can have these names.
+    // Accept loopback names too, for ssh tunnels. No other web site can have such a name.
     names.addAll(List.of("localhost", "127.0.0.1", "::1"));
     try {
       HttpListener listener = new HttpListener(place, tls, Limits.PATIENCE);

@@ -71,8 +71,8 @@ final class OutageMeter {
   }
 
   /**
-   * The length of the outage; empty while it lasts. It begins with the last answer before the power
-   * cut, or with the cut if there was no answer. It ends with {@code recovery()}.
+   * The length of the outage; empty until {@code recovery()} is present. The outage begins with the
+   * last answer before the power cut, or with the power cut if there was no earlier answer.
    */
   Optional<Duration> outage() {
     return firstAfter.flatMap(end ->

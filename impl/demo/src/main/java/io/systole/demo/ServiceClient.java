@@ -55,10 +55,10 @@ final class ServiceClient implements AutoCloseable {
   }
 
   /**
-   * Expects an outage: the power of {@code node}, which runs the service, is cut.
+   * Records the power cut of {@code node}, which runs the service.
    *
    * @param at the time of the power cut, as {@link System#nanoTime()}
-   * @return a future with the first answer of another node
+   * @return a future with the first request that a node other than {@code node} answers
    */
   CompletableFuture<Request> expectOutage(String node, long at) {
     synchronized (meter) {

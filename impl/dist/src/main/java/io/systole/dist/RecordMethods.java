@@ -82,7 +82,7 @@ record RecordMethods(ClassDesc type, List<DirectMethodHandleDesc> fields) {
         .invokevirtual(BUILDER, "append", MethodTypeDesc.of(BUILDER, ConstantDescs.CD_String));
   }
 
-  /** The parameter type with which the JDK's methods take the field's value. */
+  /** The type as which the field is passed to {@code compare}, {@code hashCode} and the like. */
   private static ClassDesc erased(DirectMethodHandleDesc field) {
     TypeKind kind = TypeKind.from(field.invocationType().returnType());
     return kind == TypeKind.BYTE || kind == TypeKind.SHORT

@@ -28,8 +28,9 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * Replaces the invokedynamic call sites of records and of type switches with calls of plain
- * methods. The JVM would link them at their first use, and a class archive cannot hold what linking
- * generates. So each process would pay for it at its start and in its first failover. See ADR 26.
+ * methods. The JVM links such a call site at its first use, and a class archive cannot store the
+ * linked code. So linking would slow down the start and the first failover of each process. See ADR
+ * 26.
  */
 public final class StaticCallSites {
   private static final int FLAGS =
@@ -40,8 +41,8 @@ public final class StaticCallSites {
   private StaticCallSites() {}
 
   /**
-   * Rewrites Systole's jars in the given folder. This program's own class path must have another
-   * copy of the classes in those jars.
+   * Rewrites Systole's jars in the given folder. Run it with a separate copy of Systole's classes
+   * on the class path.
    */
   public static void main(String[] arguments) throws IOException {
     List<Path> jars;
@@ -123,7 +124,10 @@ public final class StaticCallSites {
     return body.map(code -> new Method(name + "$" + number, site.typeSymbol(), code));
   }
 
-  /** Generates a type switch: the first matching case from a given index on, or -1 for null. */
+  /**
+   * Generates a method that takes a value and a start index. The method returns the index of the
+   * first matching type from the start index on, or -1 for null.
+   */
   private static void writeSwitch(CodeBuilder code, List<ConstantDesc> types) {
     Label present = code.newLabel();
     code.aload(0).ifnonnull(present).iconst_m1().ireturn().labelBinding(present);

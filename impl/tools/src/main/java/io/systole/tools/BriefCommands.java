@@ -16,7 +16,7 @@ import org.apache.commons.cli.CommandLine;
  * only to the node's daemons, and need no file, standard input or terminal of the caller.
  */
 public final class BriefCommands implements HostedCommands {
-  /** Commands that a daemon may run regardless of the operation. */
+  /** Commands that a daemon may run, whether they query or change something. */
   private static final ImmutableSet<String> COMMANDS =
       ImmutableSet.of(
           "attrd_updater",
@@ -29,7 +29,7 @@ public final class BriefCommands implements HostedCommands {
           "crm_ticket",
           "crmadmin");
 
-  /** Commands that a daemon may run only with one of the listed options. */
+  /** Commands that a daemon may run only if one of the listed options is given. */
   private static final ImmutableMap<String, ImmutableSet<String>> OPERATIONS =
       ImmutableMap.of(
           "crm_mon",
@@ -76,8 +76,8 @@ public final class BriefCommands implements HostedCommands {
             name ->
                 environment.getOrDefault(
                     name.equals(CibAccess.FILE_VARIABLE) ? COPY_OF_CIB_FILE : name, ""));
-    // The daemon has only a copy of the caller's CIB file, so changes would be lost. Only crm_mon
-    // is sure to change nothing.
+    // The daemon has only a copy of the file named by CIB_file, so changes would be lost. Accept
+    // only crm_mon, which never changes the CIB.
     if (environment.containsKey(COPY_OF_CIB_FILE) && !arguments.getFirst().equals("crm_mon")) {
       return OptionalInt.empty();
     }
@@ -101,8 +101,9 @@ public final class BriefCommands implements HostedCommands {
   }
 
   /**
-   * Whether {@code --xml-text} is repeated. The command relay may have turned a file argument into
-   * that option. The conflict must then be reported with the original arguments.
+   * Whether {@code --xml-text} is given twice. That happens if the command relay has rewritten a
+   * file option as {@code --xml-text}. The command must then run in its own process, so that the
+   * error message names the options that the user gave.
    */
   private static boolean hasTwoDocuments(CommandLine line) {
     return line.hasOption("xml-text") && line.getOptionValues("xml-text").length > 1;

@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class ClassArchiveTraining {
 
-  /** The longest wait for the node to join. It is long: slow machines need the archives most. */
+  /** How long to wait for the node to join. Generous, since slow machines benefit the most. */
   private static final Duration LONGEST = Duration.ofMinutes(15);
 
   private static final Duration RETRY = Duration.ofMillis(200);
@@ -35,7 +35,7 @@ public final class ClassArchiveTraining {
           + "<op id='r1-monitor' name='monitor' interval='10s' timeout='20s'/></operations>"
           + "</primitive>";
 
-  /** A clone that loads the classes for promotions and notifications, as a database needs them. */
+  /** A promotable clone with notifications, to load the classes that a database would need. */
   private static final String CLONE =
       "<clone id='c1'><meta_attributes id='c1-meta'>"
           + "<nvpair id='c1-promotable' name='promotable' value='true'/>"
@@ -99,7 +99,7 @@ public final class ClassArchiveTraining {
    * @param arguments the configuration file of a disposable single node, and the node's process id
    */
   public static void main(String[] arguments) throws CorosyncConf.MalformedException, IOException {
-    // Load the classes that a command needs on a node with Corosync, and to detect a terminal.
+    // Load the classes that parse corosync.conf and that detect a terminal.
     int nodes = CorosyncConf.parse(COROSYNC).nodes().size();
     Terminal.ofProcess().err().println("a rehearsal with " + nodes + " node");
     System.exit(rehearse(arguments[0], Long.parseLong(arguments[1])).status());

@@ -139,7 +139,8 @@ final class CommandTable {
   /**
    * Creates a table of commands.
    *
-   * @param others supplies further commands; called at most once, if {@code own} is not enough
+   * @param others supplies further commands. It is called at most once: for a name that is not in
+   *     {@code own}, or to list all commands
    */
   static CommandTable of(Iterable<Command> own, Supplier<? extends Iterable<Command>> others) {
     return new CommandTable(byWords(own), others);
@@ -216,7 +217,7 @@ final class CommandTable {
     };
   }
 
-  /** Suggests commands, also if the first word was left out: {@code systole switchover}. */
+  /** Suggests commands for an unknown word, such as "resource switchover" for "switchover". */
   private String suggestion(String word) {
     List<String> ending =
         commands().keySet().stream().filter(words -> words.endsWith(" " + word)).toList();

@@ -18,9 +18,9 @@ import org.apache.commons.cli.Options;
 final class Completion {
 
   /**
-   * Bash functions that complete names from the CIB, without shell expansion. Listing one kind of
-   * name, such as nodes, starts a JVM. So the next kind is listed only if no name matches. Fence
-   * devices are offered only if nothing else matches.
+   * Bash functions that complete names from the CIB, without shell expansion of these names. Each
+   * listing of nodes, resources and so on starts a JVM, so the functions stop at the first listing
+   * with a match. Fence devices are offered only if nothing else matches.
    */
   private static final String NAMES =
       """
@@ -107,7 +107,7 @@ final class Completion {
     out.append(String.join(" ", choices)).append("\" ;;\n");
   }
 
-  /** One quoted shell word per argument, with the kinds of names that complete it. */
+  /** For each argument, the kinds of names that it accepts, such as {@code 'resource node'}. */
   private static String kinds(Command command) {
     List<String> places =
         switch (command.usage().words()) {

@@ -24,7 +24,7 @@ public final class ManPages {
 
   private static final String MANUAL = ".PP\nThe manual is in /usr/share/doc/systole.\n";
 
-  /** The exit statuses on each command's page. Changing commands add {@code OF_CHANGES}. */
+  /** The exit statuses listed on every page. {@code OF_CHANGES} is added for changing commands. */
   private static final ImmutableList<ExitCode> OF_ALL =
       ImmutableList.of(
           ExitCode.OK,

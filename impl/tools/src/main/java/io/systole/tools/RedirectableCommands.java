@@ -3,8 +3,9 @@ package io.systole.tools;
 import com.google.common.collect.ImmutableSet;
 
 /**
- * The commands that may run while the environment points to a shadow copy, a file or a server.
- * Every other command is refused then, so a new command cannot change the live cluster by mistake.
+ * The commands that may run while environment variables redirect the CIB to a shadow copy, a file
+ * or a server. All other commands are refused in that case, so that a newly added command cannot
+ * change the live cluster by mistake.
  */
 final class RedirectableCommands {
 

@@ -29,7 +29,7 @@ public final class Logins {
   private final ExpiringKeys sessions;
   private final CountDownLatch first = new CountDownLatch(1);
 
-  /** Allows one password check at a time: its hash takes a processor for some 100 ms. */
+  /** Allows one password check at a time: hashing a password takes about 100 ms of CPU. */
   private final Semaphore hashing = new Semaphore(1, true);
 
   /**

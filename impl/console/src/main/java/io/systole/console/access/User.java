@@ -4,8 +4,8 @@ package io.systole.console.access;
  * A user who has logged in.
  *
  * @param remote whether the user has an account of remote access, not of this machine
- * @param account the user's line in the file of accounts, or the uid. It differs for a later
- *     account of the same name
+ * @param account the user's line in the accounts file, or the uid of a local user. This value
+ *     distinguishes the account from a later account with the same name
  * @param readOnly whether a token restricts the user to reading
  */
 public record User(String name, boolean remote, String account, boolean readOnly) {

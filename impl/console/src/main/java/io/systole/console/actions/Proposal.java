@@ -50,14 +50,14 @@ public record Proposal(Action<?> action, String command, boolean hasSecret) {
           "a read-only token may not preview a secret",
           "An empty difference would confirm the value.");
     }
-    // The basis of a preview is a digest of the configuration, with its secrets. A read-only token
-    // gets a digest without secrets. That digest is computed first, so that it is never newer than
-    // the preview.
+    // A preview's basis is a digest of the configuration, including secrets. A read-only token gets
+    // a digest without secrets instead. Compute that digest before the preview, so that it never
+    // describes a newer configuration than the preview does.
     Optional<String> open =
         request.isReadOnly()
             ? Optional.of(Preview.basisWithoutSecrets(request.session().cib().query("")))
             : Optional.empty();
-    // Agents run as root, so the values of a read-only token are not passed to an agent.
+    // Agents run as root, so no agent may validate values sent with a read-only token.
     Action<?> previewed = request.isReadOnly() ? new WithoutAgentCheck<>(action) : action;
     Preview preview =
         Changes.preview(request.session(), previewed, Instant.now()).preview().orElseThrow();

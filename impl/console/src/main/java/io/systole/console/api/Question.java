@@ -23,7 +23,7 @@ record Question(String path, String command, List<String> parameters, Asker aske
     return new Question(path, command, List.of(parameters), asker, false);
   }
 
-  /** A copy marked as long-running: it waits for the cluster and has its own limits. */
+  /** A copy of this endpoint whose requests are not queued, since they wait for the cluster. */
   Question waiting() {
     return new Question(path, command, parameters, asker, true);
   }

@@ -83,7 +83,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             request.content().toString(StandardCharsets.UTF_8),
             from);
     boolean keep = HttpUtil.isKeepAlive(request);
-    // A platform thread is preempted by the kernel, so a long computation delays no event.
+    // Use a platform thread: the kernel preempts it, so a slow request delays no event stream.
     try {
       Threads.start("request", () -> answer(() -> handler.apply(incoming), keep));
     } catch (Threads.NoThreadException e) {
@@ -151,7 +151,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     }
   }
 
-  /** Sends a response, and keeps the connection open for the client's next request. */
   private void finish(HttpResponse whole) {
     deadline = closeLater();
     var _ = channel.writeAndFlush(whole).addListener(_ -> answering = false);

@@ -32,7 +32,7 @@ public final class Limits {
   /** How long a request to trace a resource's agent waits for calls of that agent. */
   public static final Duration LONGEST_TRACE = Duration.ofSeconds(45);
 
-  /** How long a request waits for its turn. */
+  /** How long a request waits if the limit of concurrent requests is reached. */
   public static final Duration QUEUE = Duration.ofSeconds(20);
 
   public static final Duration LINK = Duration.ofMinutes(5);

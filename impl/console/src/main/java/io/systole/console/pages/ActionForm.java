@@ -42,18 +42,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The form of an action. The fields of a resource come from its agent's metadata, and the fields of
- * options from the table of options.
+ * The form of an action. A resource's fields come from its agent's metadata. The fields for options
+ * come from the table of options.
  *
- * <p>Each setting has a hidden field with its initial value. Only changed settings reach the
- * action, so a form overwrites neither a hidden value nor the edit of somebody else.
+ * <p>The form sends each setting together with its initial value. Only changed settings are passed
+ * to the action. So the form does not overwrite secrets, or settings that another user has changed.
  */
 final class ActionForm {
   private static final String FIRST = "was-";
   static final String FURTHER = "further-";
   private static final String RESOURCE = "resource";
 
-  /** The actions that need more values than their link has, and so begin with a form. */
+  /** The actions whose page shows a form first, because they need input from the user. */
   private static final ImmutableSet<String> ASKING =
       ImmutableSet.of(
           "move", "ban", "create-resource", "update-resource", "add-constraint", "set-options");
@@ -149,7 +149,7 @@ final class ActionForm {
             .map(this::control));
   }
 
-  /** The control of a field. An argument comes from the link, so its control is hidden. */
+  /** The form control for a field. A command argument comes from the URL, as a hidden input. */
   private Html control(ActionField field) {
     String name = field.name();
     String label = Ascii.toUpperCase(name.substring(0, 1)) + name.substring(1);
@@ -308,8 +308,8 @@ final class ActionForm {
   }
 
   /**
-   * Whether a link has preset a setting with this prefix. A link sends exactly one setting, whereas
-   * a submitted form sends all settings.
+   * Whether the URL presets a field {@code PREFIX.NAME}. Such a URL has exactly one field with the
+   * prefix, whereas a submitted form has all of them.
    */
   private boolean isGiven(String prefix) {
     return visit.fields().pairs(prefix).size() == 1;

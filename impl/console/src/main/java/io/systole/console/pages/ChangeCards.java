@@ -26,7 +26,7 @@ final class ChangeCards {
 
   static final String APPLY = "apply";
 
-  /** The field with a digest of the previewed values. Only those values are applied. */
+  /** The form field with a digest of the previewed values. Apply refuses any other values. */
   static final String PREVIEWED = "previewed";
 
   /**

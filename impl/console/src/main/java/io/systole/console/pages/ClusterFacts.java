@@ -48,13 +48,10 @@ import java.util.stream.Stream;
 
 /** The facts that follow from one CIB, as one user sees it. Each fact is computed lazily. */
 final class ClusterFacts {
-  /**
-   * The most CIBs whose facts are cached. After a change, all open pages need the same CIB, but
-   * each user with access lists sees a different part of it.
-   */
+  /** The cache size. Each user with access lists sees a different CIB, and needs an entry. */
   private static final int MAX_KEPT = 8;
 
-  /** Rules depend on the time, so the facts of an unchanged CIB expire too. */
+  /** How long facts are cached. They expire because rules in the CIB depend on the time. */
   private static final Duration KEPT = Duration.ofSeconds(5);
 
   private static final Cache<Element, ClusterFacts> RECENT =
@@ -202,8 +199,8 @@ final class ClusterFacts {
   }
 
   /**
-   * The cluster as read from the user's part of the CIB. Use it only to read values: states and
-   * plans have to be computed from the whole CIB.
+   * The cluster model, built from the part of the CIB that the user may read. Use it only for
+   * configured values: resource states and plans need the whole CIB.
    */
   ClusterState cluster() {
     return cluster.get();
@@ -215,8 +212,8 @@ final class ClusterFacts {
   }
 
   /**
-   * The problems that the CIB shows. On a running cluster, it adds the problems that the daemons
-   * report, unless they refuse this user.
+   * The cluster's problems, as found in the CIB. For a running cluster, the list also has the
+   * problems that the daemons report, if the user may query the daemons.
    */
   List<Problem> problems(PageRequest visit) {
     if (!visit.isLive() || !hasStatus()) {

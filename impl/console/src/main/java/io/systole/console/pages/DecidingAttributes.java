@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The card with the node attributes that decide where a service runs: those that its location rules
- * read, and those that its agents set. No other card shows that a node has lost its gateway or its
- * data.
+ * The card with the node attributes that decide where a service runs. These attributes are read by
+ * the service's location rules, or set by its agents. They show, for example, that a node has lost
+ * its gateway or its data, which no other card shows.
  */
 final class DecidingAttributes {
   private static final int MAX_NAMES = 4;
@@ -24,9 +24,6 @@ final class DecidingAttributes {
 
   private DecidingAttributes() {}
 
-  /**
-   * @param primitives the ids of the service's primitives
-   */
   static Html card(
       ClusterFacts now, List<ConstraintList.Constraint> constraints, List<String> primitives) {
     List<Node> nodes = now.cluster().nodes().stream().filter(node -> !node.isReplica()).toList();

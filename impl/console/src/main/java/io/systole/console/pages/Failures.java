@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 
 /** Renders failed operations, each with the output of its agent. */
 final class Failures {
-  /** Each output costs a request to a node, so only the newest failures show their output. */
+  /** The most failures whose agent output is shown. Each output costs a request to a node. */
   private static final int MAX_OUTPUTS = 6;
 
   private static final long MAX_BYTES = 2_000_000;
 
   /**
-   * The search in the journal begins this long before a failure's time in the CIB. That time is in
-   * whole seconds, and may be the time at which the operation began.
+   * How long before a failure's recorded time the journal search begins. The CIB records only whole
+   * seconds, and may record the start of the failed operation instead of its end.
    */
   private static final Duration EARLIER = Duration.ofSeconds(1);
 

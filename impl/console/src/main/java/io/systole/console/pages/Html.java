@@ -25,7 +25,7 @@ public final class Html {
   private static final ImmutableSet<String> ADDRESSES = ImmutableSet.of("href", "src", "action");
   private static final ImmutableSet<String> EMPTY = ImmutableSet.of("input", "link", "meta");
 
-  /** Matches a link. Texts are escaped, so only {@link #tag} can have written a match. */
+  /** Matches the start tag of a link. Texts are escaped, so all matches come from {@link #tag}. */
   private static final Pattern LINK =
       Pattern.compile("<a( [^<>]*?)?? href=\"(/[^\"]*+)\"([^<>]*+)>");
 

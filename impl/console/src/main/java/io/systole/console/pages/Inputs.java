@@ -20,7 +20,7 @@ final class Inputs {
     return tag("input", attr("type", "hidden"), attr("name", name), attr("value", value));
   }
 
-  /** A control that is {@link #named}, with its label and help. */
+  /** Adds a label and a help text to a control. Build the control with {@link #named}. */
   static Html field(String name, String label, String help, Html control) {
     return tag(
         "div.field",

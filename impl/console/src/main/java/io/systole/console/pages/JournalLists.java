@@ -67,9 +67,9 @@ final class JournalLists {
   }
 
   /**
-   * The time within {@code span} at which this node's event journal begins. The span ends now.
+   * The time of this node's first journal event, but no earlier than the start of {@code span}.
    *
-   * @return the end of the span if the journal has no events
+   * @return the end of the span, which is the present, if the journal has no events
    */
   static Instant recordedSince(Session session, TimeSpan span) throws AdminException {
     List<String> self = List.of(session.configuration().node().value());

@@ -22,10 +22,10 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * A chart of the outages of each service on one time axis. The journals record outages and not
- * health, so no period is green.
+ * A chart of the outages of each service on one time axis. The journals do not record that a
+ * service was healthy, so the times between outages are not drawn green.
  *
- * @param recorded the time at which the records begin; the chart is empty before it
+ * @param recorded the time at which the journal begins; the chart is empty for earlier times
  */
 record OutageStrips(TimeSpan span, Instant recorded) {
   /** The width of a strip in SVG units. An outage is at least one unit wide, to be visible. */
@@ -39,7 +39,7 @@ record OutageStrips(TimeSpan span, Instant recorded) {
   Html card(List<String> services, List<Incident.Outage> all) {
     ImmutableListMultimap<String, Incident.Outage> outages =
         Multimaps.index(all, Incident.Outage::service);
-    // Another node may have recorded an outage before this node began its journal.
+    // Extend the chart to outages that other nodes recorded before this node's journal began.
     Instant since = all.stream().map(Incident.Outage::earliest).reduce(recorded, Comparators::min);
     return Widgets.cardWith(
         "Outages by service",

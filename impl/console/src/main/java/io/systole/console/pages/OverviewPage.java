@@ -62,8 +62,8 @@ final class OverviewPage {
   }
 
   /**
-   * The critical problem for the page's headline. An unfenced lost node ranks last, below the
-   * outage that it has caused.
+   * The critical problem for the page's headline. A lost node that is not fenced yet is chosen
+   * last, because the resulting service outage matters more.
    */
   private static Optional<Problem> alarm(List<Problem> problems) {
     return problems.stream()
@@ -176,7 +176,8 @@ final class OverviewPage {
             tag(
                 "ol.chain",
                 steps.stream()
-                    // If the list is too long, the steps that interrupt a service are kept first.
+                    // If the list will be cut, move the steps that interrupt a service to the
+                    // front.
                     .sorted(
                         Comparator.comparing(step ->
                             steps.size() > MAX_STEPS && StateLabels.tone(step) == Tone.NEUTRAL))

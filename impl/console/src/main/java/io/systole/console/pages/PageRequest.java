@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * One request for a page, with the cluster as its user sees it.
+ * One request for a page, with the facts about the cluster that the user may see.
  *
  * @param read the time at which the CIB was read
  */
@@ -39,7 +39,7 @@ record PageRequest(Request request, Fields fields, ClusterFacts now, Instant rea
     return fields.all(name);
   }
 
-  /** A placeholder that the browser fills by a separate request. A saved CIB gets a note. */
+  /** A placeholder that the browser fills from {@code address}. For a saved CIB, a note instead. */
   Html later(String address) {
     return isLive()
         ? tag("div", attr("data-part", address), Widgets.empty("Loading…"))

@@ -16,17 +16,17 @@ import java.util.stream.Stream;
 
 /**
  * Finds the actions that a user may take. Each action is tried on a copy of the CIB, with the
- * values from the action's link. If these values change nothing, the action is allowed if the user
- * may edit its object, such as the resource.
+ * values from the action's URL. If the trial changes nothing, the action counts as allowed when the
+ * user may edit the resource or other element that the action names.
  */
 final class PermittedActions {
   /**
-   * The most time that a page spends on trying actions. The remaining actions count as allowed
-   * until the page's next update tries them.
+   * The time limit for trying actions while one page is rendered. Untried actions count as allowed,
+   * and are tried when the page is rendered again.
    */
   private static final Duration BUDGET = Duration.ofSeconds(1);
 
-  /** The most nodes with which an action is tried if its link names no node. */
+  /** If an action needs a node and its URL names none, this many nodes are tried at most. */
   private static final int MAX_NODES = 3;
 
   private static final int MAX_KEPT = 10_000;
@@ -84,8 +84,8 @@ final class PermittedActions {
   }
 
   /**
-   * The user's rights; empty if they are unknown or unrestricted. The page then offers all actions,
-   * although the cluster may refuse them.
+   * The user's rights; empty if they are unknown or unrestricted. With an empty result, the page
+   * offers all actions, although the cluster may refuse some.
    */
   private static Optional<RightsForecast> rights(PageRequest visit) {
     try {

@@ -32,9 +32,7 @@ record PlainForm(PageRequest visit, ActionType type) {
     return ACTIONS.contains(type.name());
   }
 
-  /**
-   * @param options makes the control of a field that is an option, not an argument
-   */
+  /** The form's controls. {@code options} renders each field that is not a command argument. */
   Html controls(Function<ActionField, Html> options) {
     return all(
         type.fields().stream()

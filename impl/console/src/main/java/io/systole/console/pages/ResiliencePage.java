@@ -62,7 +62,7 @@ final class ResiliencePage {
               "With this many resources it may take minutes. Nothing is changed.",
               Widgets.button(Links.with("/resilience", "rehearse", "single"), "Rehearse"));
     } else {
-      // A hash for the stream's address. When it changes, the browser starts a new rehearsal.
+      // Put a hash of the cluster state into the stream's URL: a new URL restarts the rehearsal.
       String state =
           Integer.toHexString(
               Objects.hash(

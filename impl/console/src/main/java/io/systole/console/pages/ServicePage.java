@@ -35,10 +35,10 @@ import java.util.Optional;
 
 /** The page of a service: its state, and the reasons for its placement. */
 final class ServicePage {
-  /** With more services than this, the diagram shows only the direct constraints. */
+  /** If a diagram would have more services, it shows only those linked directly to this one. */
   private static final int MAX_BOXES = 4;
 
-  /** The most score tables that are shown unfolded. {@code MAX_ROWS} limits their rows likewise. */
+  /** The most score tables that are shown unfolded. {@code MAX_ROWS} is the same limit for rows. */
   private static final int MAX_TABLES = 4;
 
   private static final int MAX_ROWS = 5;

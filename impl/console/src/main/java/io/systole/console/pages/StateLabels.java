@@ -90,7 +90,7 @@ final class StateLabels {
         + counted.stream().mapToInt(one -> one.wanted() > 0 ? one.wanted() : one.limit()).sum();
   }
 
-  /** The primitives to count. For a bundle: its inner resource, or else its containers. */
+  /** A service's primitives. For a bundle, only the inner resource, or else the containers. */
   private static List<InstanceHealth> counted(Service service) {
     if (!service.kind().equals("bundle")) {
       return service.primitives();
@@ -106,7 +106,7 @@ final class StateLabels {
         : content;
   }
 
-  /** Whether the name is one that a bundle generates: its id, then the given ending. */
+  /** Whether the service is a bundle and {@code name} matches {@code BUNDLE_ID-ending}. */
   private static boolean isMadeBy(Service service, String name, String ending) {
     return service.kind().equals("bundle")
         && name.matches(Pattern.quote(service.id()) + "-(" + ending + ")");

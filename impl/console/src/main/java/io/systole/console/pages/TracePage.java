@@ -17,10 +17,7 @@ final class TracePage {
     return Page.fixed("Trace of " + id, content(visit, id));
   }
 
-  /**
-   * Renders the trace. If nodes are unreachable, it shows a warning instead of an error page, as
-   * the page of incidents does.
-   */
+  /** Renders the trace. Unreachable nodes cause a warning instead of an error page. */
   private static Html content(PageRequest visit, String id) throws AdminException {
     Html buttons =
         all(

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /** HTML building blocks that several pages share. */
 final class Widgets {
-  /** The most items in a list that cannot be folded. */
+  /** The most items shown in lists that have no fold-out section for the rest. */
   static final int MAX_ITEMS = 50;
 
   private static final int OPEN_ROWS = 10;
@@ -176,7 +176,7 @@ final class Widgets {
     return fact(prefix + setting.name(), setting.withoutSecret().value(), origin(setting));
   }
 
-  /** The origin of a value; empty for a plain value that the element sets itself. */
+  /** Where a setting's value comes from; empty if it is set directly, without rule or secret. */
   static String origin(Setting setting) {
     boolean usual =
         setting.source() == Setting.Source.OWN
@@ -237,7 +237,10 @@ final class Widgets {
         : String.join(", ", shown.subList(0, shown.size() - 1)) + " and " + shown.getLast();
   }
 
-  /** Adds a full stop. Only known first words are capitalized, since others may be names. */
+  /**
+   * Ends a message with a full stop. The first word is capitalized only if it is a known word such
+   * as "the", because any other word may be the name of a node or resource.
+   */
   static String sentence(String message) {
     String text =
         message.matches(

@@ -43,7 +43,7 @@ public record Address(boolean tls, ImmutableList<String> names, int port, boolea
     return tls ? "https://" : "http://";
   }
 
-  /** The cookie's name. It has the port, since browsers send a cookie to all ports of a host. */
+  /** The session cookie's name. It includes the port, since browsers share cookies among ports. */
   String cookie() {
     return (tls ? "__Host-" : "") + "systole-" + port;
   }

@@ -29,8 +29,8 @@ final class CibWatch implements AutoCloseable {
   private volatile CountDownLatch next = new CountDownLatch(1);
 
   /**
-   * A latch that opens at the next change of the CIB. While it is closed, data that was read after
-   * this call is still current.
+   * A latch that opens at the next change of the CIB. Get the latch before reading the CIB: the CIB
+   * that was read is then current for as long as the latch stays closed.
    */
   CountDownLatch next() {
     return next;

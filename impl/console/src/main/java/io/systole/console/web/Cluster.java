@@ -43,7 +43,7 @@ public final class Cluster implements AutoCloseable {
   /**
    * The CIB as one user may read it, with the secrets that this user may read.
    *
-   * @param whole the same version without filtering by access lists, for computations
+   * @param whole the same version of the CIB, unfiltered, for computing states and plans
    */
   public record View(Element cib, Element whole, Instant time) {}
 
@@ -128,8 +128,9 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * Reads the CIB twice: as the user sees it, and unfiltered. Retries if the CIB changes between
-   * the two reads. After the last try, parts that differ count as hidden from the user.
+   * Reads the CIB twice: with the user's rights, and unfiltered. Retries if the CIB changed in
+   * between. If the last try also gets two versions, their differences count as hidden from the
+   * user.
    */
   private View read(User user) throws AdminException {
     try (Session own = session(user, _ -> {});

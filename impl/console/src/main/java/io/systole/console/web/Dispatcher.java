@@ -123,7 +123,7 @@ public final class Dispatcher {
     }
   }
 
-  /** A stream counts against the limits, and ends with the session or token of its user. */
+  /** Wraps an event stream to limit the number of streams, and to end it when the login ends. */
   private Response guardedStream(Request request, Response response) throws Refusal {
     String user = request.user();
     synchronized (streams) {

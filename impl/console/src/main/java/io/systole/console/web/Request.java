@@ -82,19 +82,19 @@ public final class Request implements AutoCloseable {
     return session.get();
   }
 
-  /** The first warnings and reasons for waiting that this request's {@code Session} reported. */
+  /** The warnings and wait messages of this request's {@code Session}, up to a fixed number. */
   public ImmutableList<String> notices() {
     return ImmutableList.copyOf(notices);
   }
 
-  /** The CIB as the user may read it. All pages of a user share one query per change. */
+  /** The CIB as the user may read it. The result is cached per user until the CIB changes. */
   public Cluster.View view() throws AdminException {
     return site.cluster().view(identity.orElseThrow().user());
   }
 
   /**
-   * The CIB of {@link #view}. It has secrets, since plans depend on them. Pass each element that is
-   * shown through {@link #withoutSecrets}.
+   * The CIB from {@link #view}, including secrets, which affect the scheduler's plans. Pass every
+   * element through {@link #withoutSecrets} before showing it.
    */
   public Element cib() throws AdminException {
     return view().cib();
@@ -152,7 +152,7 @@ public final class Request implements AutoCloseable {
     }
   }
 
-  /** Traces the next calls of an agent. That affects them, so a read-only token is refused. */
+  /** Traces the next calls of an agent. Refuses read-only tokens: tracing alters the calls. */
   public AgentTrace trace(String resource, Optional<String> node, int calls) throws AdminException {
     if (isReadOnly()) {
       throw new AdminException(

@@ -19,13 +19,13 @@ public record Route(String method, String pattern, Kind kind, Handler handler) {
   public enum Kind {
     /** The route needs no login, and has no access to the cluster. */
     OPEN,
-    /** The route only computes an answer, without waiting. {@code MAX_QUESTIONS} limits it. */
+    /** The route answers without waiting. At most {@code MAX_QUESTIONS} requests run at once. */
     QUESTION,
-    /** The route performs an action and may wait for the cluster. {@code MAX_ACTIONS} limits it. */
+    /** The route acts and may wait for the cluster. At most {@code MAX_ACTIONS} run at once. */
     ACTION,
     /**
-     * The dispatcher does not queue the route's requests. The route returns a stream, or limits its
-     * own work, as {@link Request#rehearse} does.
+     * The dispatcher does not limit how many such requests run at once. The route returns a stream,
+     * or has a limit of its own, as {@link Request#rehearse} does.
      */
     LONG
   }

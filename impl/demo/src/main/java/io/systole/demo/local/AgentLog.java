@@ -66,7 +66,7 @@ public record AgentLog(ImmutableList<Entry> entries) {
     List<String> faults = new ArrayList<>();
     for (Entry entry : inOrder()) {
       switch (entry.event()) {
-        // An orphaned agent may finish its start after another agent has stopped the resource.
+        // Count "started" too: an orphaned agent may finish its start after a later stop.
         case "start", "started" -> {
           TreeSet<String> nodes = active.computeIfAbsent(entry.resource(), r -> new TreeSet<>());
           if (nodes.add(entry.node())

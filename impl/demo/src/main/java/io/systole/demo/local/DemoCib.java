@@ -24,7 +24,7 @@ public final class DemoCib {
 
   private static final Path FIELD_DUMMY = Path.of("/usr/lib/ocf/resource.d/heartbeat/Dummy");
 
-  /** Long, since the service starts a JVM on a machine that may run several clusters. */
+  /** A long timeout: the service starts a JVM on a machine that may run several clusters. */
   private static final String START_TIMEOUT = "60s";
 
   private DemoCib() {}

@@ -102,7 +102,7 @@ public final class LocalCluster implements AutoCloseable {
         client.query("");
         return;
       } catch (AdminException e) {
-        // This wait is also the pause before the next try. If the process ends, the start failed.
+        // Pause before the next try. If the node's process ends meanwhile, its start has failed.
         boolean ended = process.waitFor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
         if (ended || System.nanoTime() > deadline) {
           throw new AdminException(

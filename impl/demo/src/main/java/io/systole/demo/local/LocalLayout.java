@@ -77,9 +77,10 @@ public record LocalLayout(
   }
 
   /**
-   * Makes the folder of a cluster, with a choice of how the roles share processes.
+   * Makes the folder with everything that the nodes need before they start.
    *
-   * @param processPerRole false for the processes of an installed node, which start much sooner
+   * @param processPerRole whether each daemon gets its own process. If false, daemons share
+   *     processes as on an installed node, and start much sooner
    */
   public static LocalLayout create(Path folder, int size, boolean processPerRole)
       throws IOException {
@@ -154,10 +155,10 @@ public record LocalLayout(
   }
 
   /**
-   * Returns the script that powers a node on. With the argument {@code again} it restarts only the
-   * supervisor, while the daemons may still run. Every process of the node, including agents and
-   * services, has the cluster name, node name and boot mark in its environment. A power cut finds
-   * the processes by these.
+   * Returns the script that powers a node on. With the argument {@code again}, the script restarts
+   * only the supervisor. The script puts the cluster name, the node name and a boot mark into the
+   * environment of all the node's processes, including agents and services. A simulated power cut
+   * uses these variables to find the processes.
    */
   private String startScript(LocalNode node, String mode) {
     return String.format(
@@ -190,8 +191,8 @@ public record LocalLayout(
   }
 
   /**
-   * Finds distinct free ports. A port is bound long after this choice, and again after each
-   * failover. So the ports are below the ephemeral range of Linux.
+   * Finds distinct free ports below the ephemeral range of Linux. An ephemeral port could be taken
+   * meanwhile: the ports are bound much later, and again after each failover.
    */
   private static List<Integer> freePorts(int count, SecureRandom random) throws IOException {
     List<Integer> ports =

@@ -8,16 +8,16 @@ import io.systole.agents.ProcessGroups;
 import java.io.IOException;
 
 /**
- * Simulates a power cut for a node of a cluster on one machine. It kills, at once and without
- * warning, every daemon, agent and service that has the node's mark in its environment. Each boot
- * has its own mark, so a node that its peers have powered on again meanwhile is left alone.
+ * Simulates a power cut for a node of a cluster on one machine, by killing the node's daemons,
+ * agents and services at once. These processes are found by a mark in their environment. Each boot
+ * of a node gets a new mark, so the processes survive if the node is powered on again meanwhile.
  */
 public final class PowerSwitch {
 
   /** The environment variable with the boot mark, which all processes of a node have. */
   static final String MARK = "SYSTOLE_DEMO_BOOT";
 
-  /** Limits the rounds of killing, since nodes may be powered on while others are killed. */
+  /** How often {@code offAll} kills at most. Nodes may be powered on again in between. */
   private static final int MAX_ROUNDS = 100;
 
   private final ProcessGroups groups = new ProcessGroups();
@@ -27,7 +27,7 @@ public final class PowerSwitch {
     this.cluster = cluster;
   }
 
-  /** The prefix of the value of {@code MARK} that is the same for all boots of a node. */
+  /** The prefix that the values of {@code MARK} share across all boots of a node. */
   static String markOf(String cluster, String node) {
     return cluster + "/" + node + "/";
   }

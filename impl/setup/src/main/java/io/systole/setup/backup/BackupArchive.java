@@ -133,7 +133,6 @@ public final class BackupArchive {
     return archive.entries;
   }
 
-  /** The manifest's entry for the store. It has the checksum with which the snapshot ends. */
   private static Element listed(SavedStore store) {
     return Element.of("store", "entry", TarFile.STORE, "checksum", store.summary().sha256());
   }
@@ -302,7 +301,7 @@ public final class BackupArchive {
     return Path.of(text);
   }
 
-  /** Checks an entry's digest and removes it from {@code entries}, where unlisted ones stay. */
+  /** Removes an entry from {@code entries}, and returns its content if the digest matches. */
   private byte[] take(Element listed) throws AdminException {
     String name = listed.attribute("entry", "");
     byte[] content = entries.remove(name);

@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/** Restores a backup's secrets and configuration into a running cluster, keeping its nodes. */
+/** Restores a backup's secrets and configuration, but not its node list, into a running cluster. */
 public record ConfigurationRestore(Session session, Backup backup) {
 
   /**
@@ -71,7 +71,7 @@ public record ConfigurationRestore(Session session, Backup backup) {
       SecretCopies copies = new SecretCopies(session, self, session.cluster().query(""));
       copies.checkReach();
       copies.send(outlook.secrets());
-      // Write this node's secrets last: a repeated restore skips those that this node has.
+      // Write the local copies last: a repeated restore skips every secret that exists locally.
       try {
         for (SecretCopies.Secret secret : outlook.secrets()) {
           Secrets.of(self).set(secret.resource(), secret.parameter(), secret.value());

@@ -38,7 +38,7 @@ public record NodeRestore(Session session, Backup backup, NodeMachine.Finder mac
     try {
       return new NodeProcess(session.configuration()).isRunning();
     } catch (AdminException noNode) {
-      // The node's configuration is unreadable. If Systole runs anyway, plan() fails later.
+      // Without a readable configuration, assume that Systole is down. plan() checks again.
       return false;
     }
   }

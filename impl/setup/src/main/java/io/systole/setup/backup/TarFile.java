@@ -162,7 +162,7 @@ final class TarFile {
             Locale.ROOT, "it has more than %d MiB or %d files", MAX_BYTES >> 20, MAX_ENTRIES));
   }
 
-  /** A stream that ends after {@code left} bytes. The snapshot's size is added to that limit. */
+  /** A stream that ends after {@code left} bytes, to limit the size of an unpacked archive. */
   private static final class Limited extends InputStream {
     private final InputStream in;
     private long left = MAX_BYTES;

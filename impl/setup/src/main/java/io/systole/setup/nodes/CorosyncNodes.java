@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The nodes and votes of a {@code corosync.conf}. A change of the nodes touches only keys that
- * Corosync accepts at a reload.
+ * The nodes and votes in a {@code corosync.conf}. Adding or removing a node edits only those keys
+ * that a running Corosync can reload.
  *
  * <p>Source: votequorum(5), corosync.conf(5), corosync-qdevice(8).
  */
@@ -106,7 +106,7 @@ record CorosyncNodes(CorosyncText text) {
         .orElse(0);
   }
 
-  /** The number of votes that gives quorum, whichever nodes have them. */
+  /** The number of votes needed for quorum. */
   int quorum() throws AdminException {
     return Math.toIntExact(voting().quorum());
   }

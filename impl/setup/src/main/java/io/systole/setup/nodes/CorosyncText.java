@@ -93,7 +93,7 @@ final class CorosyncText {
     return new CorosyncText(edited);
   }
 
-  /** Removes a node. A comment keeps the highest id used so far, so that no id is reused. */
+  /** Removes a node. The highest id ever used is noted in the file, so that no id is reused. */
   CorosyncText withoutNode(long id) throws AdminException {
     List<String> edited = new ArrayList<>(lines);
     List<Span> spans = spans().stream().filter(s -> s.path().equals("nodelist.node")).toList();

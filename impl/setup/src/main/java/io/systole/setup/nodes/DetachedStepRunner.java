@@ -6,8 +6,9 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * Runs the steps of an update or a takeover. A step runs to its end even if its caller is killed,
- * and the next step on that node waits for it. So a repeated command never finds a step half done.
+ * Runs the steps of an update or a takeover. A step runs to its end even if the calling command is
+ * killed, and the node's next step waits until then. So a command that is run again never finds a
+ * step half done.
  *
  * @param lock the file that a step locks on its node. The step's output is kept beside this file,
  *     because {@code /tmp} may be read-only

@@ -33,7 +33,7 @@ public record ForcedQuorum(Session session, NodeMachine local, Duration limit) {
   /**
    * The nodes in the engine's configuration that are unreachable.
    *
-   * @throws AdminException if a node lacks a controller but its engine answers, so it is not off
+   * @throws AdminException if a node is only partly down: its engine runs, but not its controller
    */
   public ImmutableList<String> absent() throws AdminException {
     List<Element> reachable = session.cluster().controllerState().children("node");
@@ -93,8 +93,8 @@ public record ForcedQuorum(Session session, NodeMachine local, Duration limit) {
           "On the running nodes, set expected-votes in systole.xml to their number and two-node to"
               + " false, and restart Systole.");
     }
-    // Cancel wait_for_all before lowering the expected votes: cancelling makes Corosync reread them
-    // from its configuration.
+    // Cancel wait_for_all before lowering the expected votes, because cancelling resets the
+    // expected votes to the configured value.
     if (local.holds("corosync-cmapctl -g runtime.votequorum.wait_for_all_status | grep '= 1$'")) {
       String _ = local.must("corosync-cmapctl -s quorum.cancel_wait_for_all u8 1");
     }

@@ -48,9 +48,10 @@ final class LeaveWatch {
   }
 
   /**
-   * Returns when the supervisor has ended.
+   * Waits until the process with the id {@code supervisor} has ended.
    *
-   * @throws AdminException if the node cannot leave without an administrator. The node keeps trying
+   * @throws AdminException if the shutdown is blocked until an administrator acts. The shutdown
+   *     stays requested
    */
   void await(long supervisor) throws AdminException {
     long begun = System.nanoTime();

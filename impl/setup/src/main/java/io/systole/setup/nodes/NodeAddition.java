@@ -33,9 +33,9 @@ import java.util.Optional;
 /**
  * Adds a node to a running cluster on Corosync, or sets up a member whose machine was reinstalled.
  *
- * <p>The CIB must not list the node before it has joined, or the cluster would fence it as never
- * seen. Standby needs such an entry, so a location ban keeps resources off the node instead. The
- * ban also marks the addition as unfinished.
+ * <p>A location ban keeps resources off the new node, and marks the addition as unfinished. Standby
+ * cannot be used, because it needs a node entry in the CIB. The cluster would fence a node that has
+ * such an entry but has never joined.
  */
 public final class NodeAddition {
 
@@ -133,14 +133,15 @@ public final class NodeAddition {
     }
   }
 
-  /** The other nodes' machines. Each needs the new node list, or it rejects the new node. */
+  /** The machines that need the new node list. Without it, they would reject the new node. */
   private List<NodeMachine> others(RunningCorosync corosync, ClusterState cluster)
       throws AdminException {
     List<NodeMachine> others = new ArrayList<>(List.of(corosync.local()));
     for (String other : corosync.membership().names()) {
       if (!other.equals(name) && !other.equals(corosync.local().name())) {
         if (corosync.membership().node(name).isPresent() && !isOnline(cluster, other)) {
-          // The new node is listed already. Skip an offline peer: it may have been reinstalled too.
+          // The node being added is in the list already, so an offline peer may be skipped. That
+          // peer's machine may have been reinstalled too.
           continue;
         }
         NodeMachine machine = machines.of(other);
@@ -151,7 +152,7 @@ public final class NodeAddition {
     return others;
   }
 
-  /** Fails if quorum would be lost: Corosync expects the new node's vote before that node runs. */
+  /** Fails if the addition would cost the quorum: the expected votes rise before the node runs. */
   private void checkQuorum(RunningCorosync corosync, CorosyncNodes wanted, boolean joined)
       throws AdminException {
     int present = corosync.votes().present();
@@ -168,7 +169,7 @@ public final class NodeAddition {
     }
   }
 
-  /** The files for the new node. A {@code systole.xml} that is already set up for it is kept. */
+  /** The files for the new node. If the machine has a matching {@code systole.xml}, it is kept. */
   private NodeInstallation installation(RunningCorosync corosync, CorosyncNodes wanted)
       throws AdminException {
     NodeMachine machine = machines.of(name);
@@ -250,7 +251,7 @@ public final class NodeAddition {
                 .build());
   }
 
-  /** Lifts the ban from the new node. Puts it in standby if a running service would move there. */
+  /** Lifts the new node's ban. Puts the node in standby if a running service would move there. */
   private void release() throws AdminException {
     Drain drain = new Drain(session, name, request.limit());
     ClusterState joined = drain.await(node -> node.online() && !node.pending());

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
 
   /**
-   * A script that moves a node's old CIB and other state into one folder. An old CIB, from another
-   * cluster or an earlier time, could overrule the CIB of the running nodes.
+   * A script that moves a node's stored CIB and other state into a backup folder. Otherwise an
+   * outdated or foreign CIB could replace the CIB of the running nodes.
    */
   private static final String SET_STATE_ASIDE =
       """
@@ -240,7 +240,7 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
     }
   }
 
-  /** The machine's own {@code corosync.conf}; empty if missing or the package's example. */
+  /** The machine's {@code corosync.conf}; empty if it is missing or is Corosync's example file. */
   private Optional<CorosyncNodes> ownMembership() throws AdminException {
     Optional<Path> path = wanted.settings().corosyncConf();
     Optional<MachineFile> file = path.isEmpty() ? Optional.empty() : machine.read(path.get());

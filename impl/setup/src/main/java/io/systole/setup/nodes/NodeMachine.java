@@ -26,7 +26,7 @@ public record NodeMachine(String name, Shell shell, String root) {
   /** The largest file that is read. Keys, certificates and settings are small. */
   public static final int MAX_FILE_BYTES = 4 << 20;
 
-  /** A script that prints one line per file: mode, owner, group, = and Base64 content, path. */
+  /** A script that prints one line per file: {@code MODE OWNER GROUP =BASE64 PATH}. */
   private static final String READ =
       String.format(
           Locale.ROOT,
@@ -45,7 +45,7 @@ public record NodeMachine(String name, Shell shell, String root) {
           """,
           MAX_FILE_BYTES);
 
-  /** A script that writes files from lines as READ prints them. It skips a truncated line. */
+  /** A script that writes files from lines in the format of READ. A cut-off line is skipped. */
   private static final String WRITE =
       """
       while read -r mode owner group content place; do

@@ -34,7 +34,7 @@ public record NodePackage(Path file, String digest) {
     }
   }
 
-  /** Fails for a package other than Systole: it would restart every node and update nothing. */
+  /** Fails unless the package is Systole. Any other package would restart all nodes in vain. */
   private void checkName() throws AdminException {
     String path = Shell.quoted(file.toAbsolutePath().toString());
     Shell.Result answer =

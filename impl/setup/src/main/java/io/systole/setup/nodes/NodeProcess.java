@@ -104,7 +104,7 @@ public final class NodeProcess {
     long deadline = System.nanoTime() + START.toNanos();
     try {
       while (!isRunning()) {
-        // This wait is also the pause before the next try. If the process ends, the start failed.
+        // Pause before the next try. If the supervisor ends meanwhile, its start has failed.
         if (process.waitFor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS)) {
           throw new AdminException(
               Kind.ERROR,

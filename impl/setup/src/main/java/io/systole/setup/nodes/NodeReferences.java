@@ -57,7 +57,7 @@ public record NodeReferences(ImmutableList<Entry> deleted, ImmutableList<String>
     return new NodeReferences(deleted, kept.build());
   }
 
-  /** The status elements with the node's operation durations and with its empty list of claims. */
+  /** The node's elements in the status: its operation durations, and its claim list if empty. */
   public static Stream<Element> records(Element cib, String node) {
     return cib.child("status").stream()
         .flatMap(status ->

@@ -120,7 +120,10 @@ public final class NodeRemoval {
     }
   }
 
-  /** The node's name as the cluster spells it. A half-added node is named only by its ban. */
+  /**
+   * The node's name as the cluster spells it. After an interrupted {@code node add}, the name may
+   * occur only in a location ban.
+   */
   private String knownName(Element cib, CorosyncNodes membership) throws AdminException {
     Optional<String> listed = membership.node(request.node()).flatMap(CorosyncConf.Node::name);
     if (listed.isPresent()) {
@@ -131,7 +134,7 @@ public final class NodeRemoval {
         : CibFragments.spelling(cib, request.node());
   }
 
-  /** The installation to remove; empty if the machine is unreachable or no longer this node. */
+  /** The node's files and units; empty if its machine is unreachable or has left this cluster. */
   private Optional<NodeInstallation> installation(
       RunningCorosync corosync, String name, boolean online) throws AdminException {
     NodeMachine machine = machines.of(name);
@@ -167,8 +170,8 @@ public final class NodeRemoval {
   }
 
   /**
-   * Fails if stopping the node would cost the quorum, because Corosync still expects its vote then.
-   * The node's Corosync may be voting although Systole is down there.
+   * Fails if the cluster would lose quorum when the node stops. At that point, Corosync's expected
+   * votes still include the node. A node has a vote while its Corosync runs, even without Systole.
    */
   private static void checkQuorum(
       RunningCorosync corosync, String name, Optional<NodeInstallation> installation)

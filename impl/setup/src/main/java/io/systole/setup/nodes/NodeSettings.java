@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The {@code systole.xml} of a node on any machine. Unlike a {@code NodeConfiguration}, it is read
- * without the files that it names.
+ * The {@code systole.xml} of a node on any machine. Unlike {@code NodeConfiguration}, this class
+ * does not open the files that {@code systole.xml} refers to.
  */
 record NodeSettings(Path file, Element xml) {
 

@@ -20,7 +20,7 @@ public record Procedure(ImmutableList<Step> steps, ImmutableList<String> warning
   /**
    * One step of a procedure.
    *
-   * @param title the step's place and work, such as {@code node4: start the cluster}
+   * @param title where the step runs and what it does, such as {@code node4: start the cluster}
    * @param details the files or values that the step changes
    */
   public record Step(String title, ImmutableList<String> details, Action action) {

@@ -19,16 +19,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Installs a package on one node after another. Node attributes store the progress, so the command
- * can be repeated on any node to continue. The standby of the node being updated ends when the
- * {@code session} ends.
+ * Installs a package on one node after another. The progress is stored in node attributes, so an
+ * interrupted update can be continued from any node. Each node is in standby during its update, but
+ * at most until {@code session} is closed.
  *
  * @param limit the longest time for each wait
  * @param force whether a service may be interrupted
  */
 public record RollingUpdate(Session session, NodePackage software, Duration limit, boolean force) {
 
-  /** The node attribute with the digest of the installed package, or with {@link #DRAINED}. */
+  /** The node attribute for the progress: first {@link #DRAINED}, then the package's digest. */
   private static final String PROGRESS = "systole-update";
 
   private static final String DRAINED = "drained";

@@ -107,10 +107,10 @@ record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles file
 
   /**
    * The step that writes the edited {@code corosync.conf} to all nodes, and has Corosync reload it.
-   * Fails if a node's file differs in any other way, since the step would overwrite that.
+   * Fails if the nodes' files differ apart from this edit, since those differences would be lost.
    *
-   * @param nodes all machines, this node first: a repeated command takes the new node's id from
-   *     this node's file
+   * @param nodes the machines to write to. The local node must be first, because a repeated command
+   *     reads the new node's id from the local file
    */
   Procedure.Step change(List<NodeMachine> nodes, Edit edit) throws AdminException {
     CorosyncNodes wanted = edit.apply(membership());

@@ -42,7 +42,7 @@ final class DigestRenewal {
   private final Digests maskedDigests;
   private final Map<Place, Map<String, String>> renewed = new HashMap<>();
 
-  /** The operation that a digest belongs to. The same digest may be stale for another one. */
+  /** Identifies an operation. A digest can be current for one operation and stale for another. */
   private record Place(String node, String resource, String task, long intervalMillis) {
     Place {
       node = NodeName.key(node);
@@ -56,8 +56,8 @@ final class DigestRenewal {
     this.real = real;
     this.masked = masked;
     this.realDigests = new Digests(real.cluster(), real.assignment()::node);
-    // Place each container as in the unmasked CIB. Some parameters name the container's node, and
-    // stale digests could make the scheduler move the container.
+    // Assign containers to the same nodes as in the unmasked CIB: some parameters include the
+    // container's node, and the masked CIB's stale digests could make the scheduler choose another.
     this.maskedDigests =
         new Digests(
             masked.cluster(),
@@ -68,7 +68,7 @@ final class DigestRenewal {
             });
   }
 
-  /** Returns {@code masked} with new digests in place of those taken over from {@code real}. */
+  /** Returns the {@code masked} copy of the CIB {@code real}, with its digests recomputed. */
   static Element of(Element real, Element masked, long nowSeconds) {
     DigestRenewal renewal =
         new DigestRenewal(

@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The plans of a report: their inputs without secrets, as files for {@code crm_simulate -x}. */
+/**
+ * Collects the CIBs from which the DC made its plans, for a report. Each CIB becomes a file without
+ * secrets, which {@code crm_simulate -x} can replay.
+ */
 final class PlanInputs {
 
   static final String INDEX = "index.txt";
@@ -76,13 +79,16 @@ final class PlanInputs {
     return ImmutableMap.copyOf(inputs.files);
   }
 
-  /** The CIB that a plan was made from: dated, with masked secrets, and with digests to match. */
+  /** A plan's input CIB with the plan's date, masked secrets and recomputed parameter digests. */
   static Element masked(Snapshot snapshot, Redaction redaction) {
     Element real = RunningOperations.asPending(Replay.dated(snapshot));
     return DigestRenewal.of(real, redaction.values(real), snapshot.summary().nowSeconds());
   }
 
-  /** Fetches the plans and collects their secrets. A later plan may quote an older password. */
+  /**
+   * Fetches the plans, and adds their secrets to the redaction. This must precede all masking,
+   * because a later plan may quote the password of an earlier plan.
+   */
   private Map<SnapshotEntry, byte[]> fetch(List<SnapshotEntry> plans, long maxChars)
       throws AdminException {
     Map<SnapshotEntry, byte[]> fetched = new LinkedHashMap<>();
@@ -102,7 +108,7 @@ final class PlanInputs {
     return fetched;
   }
 
-  /** Adds a plan's file if it fits into {@code room}. Returns the file's size in either case. */
+  /** Adds a plan's file unless it exceeds {@code room} characters. Always returns its length. */
   private int add(SnapshotEntry plan, byte[] packed, long room) {
     Snapshot snapshot = archive.unpacked(plan, packed).orElseThrow();
     Element cib = masked(snapshot, redaction);
@@ -122,8 +128,9 @@ final class PlanInputs {
   }
 
   /**
-   * A remark for the index if simulating the CIB gives other steps than the DC planned. Unlike the
-   * DC, a simulation knows neither the results of running operations nor the ages of failures.
+   * A note for the index file if a simulation of the CIB gives other steps than the DC planned.
+   * That can happen because only the DC knows the results of running operations and the ages of
+   * failures.
    */
   private static String remark(Snapshot snapshot, Element cib) {
     Plan simulated = Plan.of(EffectiveCib.of(cib), snapshot.summary().nowSeconds(), Origin.SAVED);

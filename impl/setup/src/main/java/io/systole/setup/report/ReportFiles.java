@@ -23,7 +23,7 @@ public final class ReportFiles {
 
   public static final String SUFFIX = ".tar.bz2";
 
-  /** The permissions of the entries; the archive itself is private. */
+  /** The file mode of the entries in the archive. Only the owner can read the archive itself. */
   private static final int READABLE = 0644;
 
   private ReportFiles() {}

@@ -13,7 +13,10 @@ public enum ClusterManager {
   PACEMAKER("/var/lib/pacemaker/lrm/secrets"),
   SYSTOLE("/var/lib/systole/secrets");
 
-  /** Stops both managers. Systole goes first, since its unit has the alias "pacemaker". */
+  /**
+   * A script that stops Systole and then Pacemaker. The order matters, because "pacemaker" is also
+   * an alias of Systole's unit.
+   */
   static final String STOP_BOTH =
       """
       systemctl stop systole; systemctl disable systole; systemctl disable pacemaker
@@ -60,7 +63,7 @@ public enum ClusterManager {
     return this == SYSTOLE ? PACEMAKER : SYSTOLE;
   }
 
-  /** Adapts the CIB's time zone, so that this manager evaluates rules as the other one did. */
+  /** For Systole, sets the CIB's time zone option to the zone that Pacemaker used for rules. */
   public Element reading(Element cib) {
     return this == SYSTOLE ? TakeoverChecks.withTimeZone(cib, ZoneId.systemDefault()) : cib;
   }
@@ -74,8 +77,9 @@ public enum ClusterManager {
   }
 
   /**
-   * A script that moves the stored state of both managers aside, so that this manager starts
-   * without resources. It also copies the secrets, and points the command names to this manager.
+   * A script that prepares a node for this manager. The script moves the stored state of both
+   * managers into {@code kept}, so that this manager starts without resources. It also copies the
+   * secrets, and makes commands such as {@code crm_mon} run this manager's programs.
    */
   String prepare(Path kept) {
     return lenientFormat(

@@ -40,7 +40,7 @@ public record NodePreflight(Session session, ClusterState cluster, Node node) {
     }
     if (RemoteHandover.isNeeded(cluster)) {
       try {
-        // No connection is tried: a remote node would report it to Pacemaker as an intruder.
+        // Check only the TLS setup. A remote node would report a real connection as an intrusion.
         var _ = RemoteTls.handshake(own.remoteNodes());
       } catch (Handshake.RejectedException e) {
         found.add(
@@ -63,7 +63,7 @@ public record NodePreflight(Session session, ClusterState cluster, Node node) {
         .build();
   }
 
-  /** Lets agents find Pacemaker's commands, since Systole's daemons do not run yet. */
+  /** Settings with which agents run Pacemaker's commands: Systole's daemons do not run yet. */
   private static AgentSettings besidePacemaker(AgentSettings own) {
     Map<String, String> environment = new TreeMap<>(own.environment());
     environment.put("PATH", CommandRunner.PATH);

@@ -9,10 +9,10 @@ import io.systole.xml.Element;
 import java.util.Set;
 
 /**
- * Hands remote nodes, guests and bundles to the new manager. Their connections end with the old
- * manager, but their resources keep running. In maintenance mode the new manager would not connect,
- * and so would not find these resources. So one step of the takeover ends the maintenance for the
- * connections only.
+ * Hands remote nodes, guests and bundles to the new cluster manager. The connections to these nodes
+ * end with the old manager, while the resources there keep running. A manager in maintenance mode
+ * does not reconnect, and so cannot find those resources. Therefore one step of the takeover ends
+ * the maintenance, but only for the connection resources.
  */
 final class RemoteHandover {
 
@@ -22,7 +22,7 @@ final class RemoteHandover {
     return cluster.nodes().stream().anyMatch(node -> !node.isMember() && node.online());
   }
 
-  /** A copy of the CIB in which all but remote connections and their guests are in maintenance. */
+  /** A copy of the CIB that manages only the remote connections and the guests behind them. */
   static Element connecting(Element cib) {
     ImmutableSet.Builder<String> managed = ImmutableSet.builder();
     for (Resource resource : Services.present(cib).resources()) {

@@ -26,8 +26,9 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Carries out the steps of a {@link TakeoverJournal}. Both directions work alike, since both
- * managers have the same commands. The commands on the PATH belong to the node's current manager.
+ * Carries out the steps of a {@link TakeoverJournal}, from Pacemaker to Systole or back. Both
+ * directions use commands such as {@code cibadmin}, which both managers provide. The PATH finds the
+ * command of the manager that currently runs the node.
  */
 public record Takeover(
     Consumer<String> progress, Shell here, ImmutableList<NodeShell> nodes, boolean force) {
@@ -35,15 +36,15 @@ public record Takeover(
 
   private static final String WAIT = "crm_resource --wait --timeout=600s";
 
-  /** The most attempts at a step. One node's restart can fail two: it leaves, then it joins. */
+  /** The most attempts at a step. A restarting node can fail two: by leaving and by rejoining. */
   private static final int ATTEMPTS = 4;
 
-  /** A step that has already taken longer than this is not repeated. */
+  /** A failed step is not retried once its attempts have taken this long. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   /**
-   * Polls until all nodes have joined, as Pacemaker has no event for that. Pacemaker waits 20 s for
-   * a lost DC.
+   * A script that waits until all nodes have joined. It polls, since Pacemaker sends no event for a
+   * join. Joining can be slow: Pacemaker waits 20 s for a lost DC.
    */
   private static final String AWAIT_NODES =
       """
@@ -57,7 +58,7 @@ public record Takeover(
       echo 'not all nodes have joined' >&2; exit 1
       """;
 
-  /** Attributes that each manager sets for itself. */
+  /** The node attributes that are not copied, because each cluster manager sets them itself. */
   private static final Pattern OWN =
       Pattern.compile("shutdown|terminate|#feature-set|#health-systole.*");
 
@@ -73,8 +74,9 @@ public record Takeover(
   }
 
   /**
-   * Runs the next step. A command can fail while a node's daemons restart. The cluster recovers
-   * nothing during a takeover, so the step is retried once all nodes have joined again.
+   * Runs the journal's next step. A step can fail while a node's daemons restart, and is then
+   * retried once all nodes have joined again. Waiting is enough, because the cluster recovers
+   * nothing during a takeover.
    */
   void take(TakeoverJournal journal) throws AdminException {
     Stopwatch since = Stopwatch.createStarted();
@@ -120,7 +122,10 @@ public record Takeover(
     String _ = here.must("crm_attribute --name maintenance-mode --update " + on + "; " + WAIT);
   }
 
-  /** Reads the CIB. Fails if a running resource is managed: stopping the manager would stop it. */
+  /**
+   * Reads the CIB. Fails if a running resource is still managed, because that resource would be
+   * stopped together with the old cluster manager.
+   */
   private Element frozen() throws AdminException {
     Element cib = here.document(QUERY);
     for (Resource resource : Services.present(cib).resources()) {
@@ -140,7 +145,7 @@ public record Takeover(
     }
   }
 
-  /** Loads the status, then the configuration: the first plan needs attributes and tickets. */
+  /** Loads the status first, since the new manager's first plan needs attributes and tickets. */
   private void load(TakeoverJournal journal) throws AdminException {
     String _ = here.must("sh -e", Shell.bytes(statusScript(journal.cib())));
     configure(configuration(journal));
@@ -173,7 +178,7 @@ public record Takeover(
             Shell.bytes(Xml.write(cib.child("configuration").orElseThrow())));
   }
 
-  /** Gives an option its older name, which all managers know. Also updates the DC's version. */
+  /** Renames an option to its older name, which both managers know. Sets {@code dc-version}. */
   private static Element translated(Element pair, String version) {
     String name = pair.attribute("name", "");
     if (name.equals(ClusterOption.DC_VERSION.word())) {
@@ -209,7 +214,10 @@ public record Takeover(
     return String.join("\n", commands) + "\n";
   }
 
-  /** Commands that restore node attributes. The manager must already know each remote node. */
+  /**
+   * The commands that restore the transient attributes of cluster nodes or of remote nodes. For
+   * remote nodes, run them only after the new manager knows these nodes.
+   */
   private static List<String> attributeUpdates(Element cib, boolean ofRemoteNodes) {
     List<String> commands = new ArrayList<>();
     for (NodeState state : NodeState.in(cib.child("status").orElseThrow())) {
@@ -236,7 +244,7 @@ public record Takeover(
   private void compare(TakeoverJournal journal) throws AdminException {
     List<String> differences = differences(journal);
     if (!differences.isEmpty()) {
-      // A node may have been offline, which causes differences. Wait for it and compare again.
+      // An offline node may be the cause. Wait until all nodes have joined, and compare again.
       awaitNodes();
       differences = differences(journal);
     }

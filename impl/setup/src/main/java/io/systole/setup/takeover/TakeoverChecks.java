@@ -73,7 +73,7 @@ public final class TakeoverChecks {
     return found;
   }
 
-  /** A note if, unlike Pacemaker, Systole would hold CIB changes until lost nodes are fenced. */
+  /** A note for the user if Systole would delay CIB changes until lost nodes are fenced. */
   public static Optional<String> noteOnChanges(Element cib) {
     var options = Services.present(cib).options();
     return options.fencing() && !options.is(ClusterOption.CHANGES_BEFORE_FENCING)
@@ -90,7 +90,7 @@ public final class TakeoverChecks {
     return changes(thawed(cib));
   }
 
-  /** The unwanted changes that the scheduler would make while it connects to remote nodes. */
+  /** The changes to other resources that reconnecting the remote nodes would cause. */
   static List<String> planOfConnecting(Element cib) {
     return changes(RemoteHandover.connecting(cib));
   }
@@ -109,7 +109,7 @@ public final class TakeoverChecks {
         .toList();
   }
 
-  /** Lists the resources found on other nodes than before, and the changes that are planned. */
+  /** Lists the resources whose nodes differ between two CIBs, and the changes that are planned. */
   static List<String> differences(Element before, Element after) {
     List<String> found = new ArrayList<>(plan(after));
     Sets.difference(places(before), places(after))

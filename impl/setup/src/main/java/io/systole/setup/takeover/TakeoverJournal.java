@@ -14,11 +14,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The progress of a takeover from one cluster manager by the other. It is stored before each step.
+ * The progress of a takeover from one cluster manager to the other, saved before each step.
  *
- * @param id the name of the folder that keeps the old state on each node
- * @param maintenance the administrator's own value of {@code maintenance-mode}
- * @param cib the CIB with its status, from the manager that is replaced
+ * @param id the name of the folder that keeps the old manager's state on each node
+ * @param maintenance the value of {@code maintenance-mode} before the takeover
+ * @param cib the old manager's CIB, with its status
  */
 public record TakeoverJournal(
     ClusterManager to, TakeoverJournal.Step next, String id, boolean maintenance, Element cib) {
@@ -26,16 +26,19 @@ public record TakeoverJournal(
 
   private static final Path FILE = FOLDER.resolve("journal.xml");
 
-  /** The steps in order. After FREEZE and until THAW has ended, no failure is recovered. */
+  /** The steps in order. The cluster is in maintenance mode from FREEZE until THAW. */
   public enum Step {
     FREEZE,
-    /** Restores maintenance mode when {@link #CONNECT} is undone, so that no guest is stopped. */
+    /**
+     * Returns to maintenance mode when a takeover is reversed during {@link #CONNECT}. Otherwise
+     * guest nodes would stop together with the cluster manager.
+     */
     REFREEZE,
     STOP,
     PREPARE,
     START,
     LOAD,
-    /** Used only if there are remote nodes; see {@link RemoteHandover}. */
+    /** Reconnects the remote nodes, if there are any; see {@link RemoteHandover}. */
     CONNECT,
     COMPARE,
     THAW,

@@ -8,7 +8,7 @@ import io.systole.tools.command.Terminal;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole cib aside}: shows a configuration that lost against another partition's. */
+/** {@code systole cib aside}: shows a configuration that was dropped when partitions merged. */
 final class CibAsideCommand implements ReadingCommand<SetAside> {
 
   @Override

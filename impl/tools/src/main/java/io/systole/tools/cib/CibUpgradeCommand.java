@@ -62,7 +62,7 @@ final class CibUpgradeCommand implements Command {
     }
     CibUpgrades.write(kept, Xml.writeIndented(cib));
     Element change =
-        // A concurrent change of the status is no conflict, since the status is kept.
+        // Ignore num_updates: the status is not replaced, so a change of it is no conflict.
         Element.of("change", "if-version", configuration(cib) + ".0")
             .plus(Element.of("replace", "section", "").plus(upgraded.result()));
     Element changed = access.change(change);

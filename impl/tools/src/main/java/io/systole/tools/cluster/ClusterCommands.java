@@ -74,8 +74,7 @@ public final class ClusterCommands {
         return ExitCode.OK;
       }
       if (leaving.isPresent()) {
-        // Stop the node before its unit: systemctl would wait without a message if the node can't
-        // leave.
+        // Stop the node directly first: if its shutdown is blocked, systemctl would hang silently.
         leaving.get().stop(context.caller().notices());
       }
       try {

@@ -75,7 +75,7 @@ public final class ActionSyntax {
         : context.oneArgument(line, "NODE");
   }
 
-  /** The words for one argument. If settings follow a list of names, "=" marks the settings. */
+  /** The words of one argument. After a list of names, the words with "=" are the settings. */
   private static List<String> argument(List<ActionField> places, int place, Arguments arguments)
       throws AdminException {
     ActionField field = places.get(place);

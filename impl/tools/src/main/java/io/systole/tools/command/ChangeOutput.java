@@ -53,7 +53,7 @@ public final class ChangeOutput {
       return ExitCode.OK;
     }
     checkWait(context, line);
-    // Applying an update to a CIB file yields no preview, so one is computed beforehand.
+    // Applying to a CIB file returns no preview. Compute one now, to print the difference later.
     boolean updates = command.usage().words().endsWith(" update") && command instanceof EditCommand;
     Optional<Preview> ofFile =
         updates && !context.cib().isLive()

@@ -36,7 +36,7 @@ public final class Context extends Session {
     this.request = request;
   }
 
-  /** A Pacemaker command gives advice only on a terminal: scripts expect Pacemaker's output. */
+  /** Pacemaker's commands print advice only on a terminal: scripts expect the original output. */
   private static Caller caller(
       Terminal terminal, UnaryOperator<String> environment, String request) {
     return new Caller(

@@ -20,7 +20,7 @@ public final class ProcessExit {
     System.exit(code.status());
   }
 
-  /** False if standard output is closed, or is a pipe, whose reader may have ended. */
+  /** Whether a write error matters. It does not if standard output is closed or is a pipe. */
   private static boolean isOutputWanted() {
     try {
       return Files.readSymbolicLink(OUTPUT).isAbsolute()

@@ -47,7 +47,10 @@ public final class ToolException extends AdminException {
     return code;
   }
 
-  /** The failure for an {@code OutOfMemoryError}. The aborted command has freed enough memory. */
+  /**
+   * The failure to report after a command was aborted by an {@code OutOfMemoryError}. The abort has
+   * freed enough memory for the report.
+   */
   public static ToolException outOfMemory() {
     long megabytes = Runtime.getRuntime().maxMemory() >> 20;
     return new ToolException(

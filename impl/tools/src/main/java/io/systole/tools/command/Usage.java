@@ -5,7 +5,7 @@ import java.util.List;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
-/** Declares a command. Its parser, help, manual page and completion are made from this. */
+/** A command's syntax and description: the source of its parser, help, man page and completion. */
 public final class Usage {
 
   /** An example in the help: a whole command line and its effect. */

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * killed or paused.
  */
 record LeasedRun(Lease lease, long token, Terminal terminal) {
-  /** The fraction of the lease's remaining time after which the guard kills the command. */
+  /** The guard process kills the command after this fraction of the lease's remaining time. */
   private static final double GUARD_SHARE = 0.9;
 
   /**
@@ -91,7 +91,7 @@ record LeasedRun(Lease lease, long token, Terminal terminal) {
 
   private void order(PrintStream guard, String signal) {
     double seconds = Math.max(1, lease.timeLeft().toMillis() * GUARD_SHARE) / 1000;
-    // A single write, because the command's wrapper writes to the same pipe.
+    // Write the line at once: the command's wrapper script writes to the same pipe.
     guard.print(String.format(Locale.ROOT, "0 %.3f %s\n", seconds, signal));
   }
 

@@ -117,13 +117,16 @@ record LockCommand(boolean elect) implements StoreTool {
     throw new TimeoutException();
   }
 
-  /** The default lease time. With two nodes, it outlasts the store's pause during a fencing. */
+  /**
+   * The default lease time. With two nodes the store pauses while a node is fenced, so the lease is
+   * made long enough to outlast that pause.
+   */
   private static Duration usualLease(Context context) {
     try {
       long least = StorePause.ofTwoNodes(context).map(StorePause::leastLeaseSeconds).orElse(0L);
       return Comparators.max(LEASE, Duration.ofSeconds(least));
     } catch (AdminException e) {
-      // Only warn: the store may be available while the CIB manager or the fencer restarts.
+      // Do not fail: the store may work even while the CIB manager or the fencer restarts.
       context
           .terminal()
           .err()
@@ -136,7 +139,7 @@ record LockCommand(boolean elect) implements StoreTool {
     }
   }
 
-  /** Passes an exit status on. Exits directly if no {@code ExitCode} has that number. */
+  /** The {@code ExitCode} with this number. If there is none, exits the JVM with the number. */
   private static ExitCode exactly(int status) {
     if (ExitCode.of(status).status() != status) {
       Runtime.getRuntime().exit(status);

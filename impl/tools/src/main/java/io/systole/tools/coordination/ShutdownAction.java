@@ -40,7 +40,7 @@ final class ShutdownAction implements AutoCloseable {
     begin().run();
   }
 
-  /** Waits for the running shutdown: {@code exit} then blocks, and sets no exit status. */
+  /** Blocks until the JVM ends: during a shutdown, {@code exit} blocks and ignores its status. */
   private static void awaitEnd() {
     Runtime.getRuntime().exit(0);
   }

@@ -13,9 +13,7 @@ final class FencePlanText {
   private final String target;
   private final ImmutableSortedSet<DeviceTests.Use> broken;
 
-  /**
-   * @param broken the pairs of node and device whose test has just failed
-   */
+  /** @param broken the node and device of each device test that has just failed */
   FencePlanText(String target, ImmutableSortedSet<DeviceTests.Use> broken) {
     this.target = target;
     this.broken = broken;

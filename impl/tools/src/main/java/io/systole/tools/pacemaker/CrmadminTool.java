@@ -115,8 +115,8 @@ public final class CrmadminTool implements PacemakerCommand {
     String node = CibFragments.spelling(cluster.query(""), line.getOptionValue("status"));
     Element controller = cluster.controllerState();
     if (!controller.attribute("node", "").equals(node)) {
-      // Wait while a silent node is still in the engine's view: DRBD takes this command's answer as
-      // proof that the node can be reached.
+      // Wait until the engine has confirmed or dropped any silent node: DRBD takes a successful
+      // answer as proof that the node can be reached.
       controller =
           cluster.confirmedControllerState(
               PacemakerOptions.time(line, "timeout").filter(Duration::isPositive).orElse(TIMEOUT));

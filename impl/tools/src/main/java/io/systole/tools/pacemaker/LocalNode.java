@@ -24,7 +24,7 @@ public final class LocalNode {
     return host.isEmpty() ? context.configuration().node().value() : host;
   }
 
-  /** A node's name as the daemons spell it. The name of this node needs no request. */
+  /** A node's name as the cluster spells it. Queries the CIB unless it is the local node. */
   public static String spelling(Context context, String name) throws AdminException {
     String self = context.configuration().node().value();
     if (NodeName.same(name, self)) {

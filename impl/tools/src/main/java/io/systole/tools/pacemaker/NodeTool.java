@@ -88,8 +88,8 @@ public final class NodeTool implements PacemakerCommand {
   }
 
   /**
-   * Lists the reachable nodes. Text output does not read the CIB, because agents run this command
-   * just when nodes are lost.
+   * Lists the reachable nodes. For text output the CIB is not read, because agents run this command
+   * right after nodes were lost.
    */
   private static void partition(Context context, Answer answer) throws AdminException {
     if (answer.isXml()) {
@@ -114,7 +114,10 @@ public final class NodeTool implements PacemakerCommand {
                 "node", value, nodes.stream().map(node -> node.attribute(attribute, "")).toList()));
   }
 
-  /** Refuses to remove a node that may hold resources, since it could not be fenced then. */
+  /**
+   * Removes a node from the CIB. Refuses if the node may still run resources, because a removed
+   * node cannot be fenced.
+   */
   private static void remove(Context context, CommandLine line) throws AdminException {
     if (!line.hasOption("force")) {
       throw AdminException.usage("--remove also deletes the node's attributes", "Add --force.");

@@ -46,7 +46,7 @@ public enum OptionListing {
     answer.add(text, ImmutableList.of(metadata(agent)));
   }
 
-  /** The options as agent metadata. It includes older names, or front ends would refuse them. */
+  /** The options as agent metadata. Older names are included, so that front ends accept them. */
   Element metadata(String name) {
     Element.Builder parameters = Element.builder("parameters");
     scope.names().forEach((word, option) -> parameters.child(parameter(word, option.facts())));

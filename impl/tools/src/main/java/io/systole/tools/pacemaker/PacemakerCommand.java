@@ -16,7 +16,7 @@ public interface PacemakerCommand {
 
   Options options();
 
-  /** Validates the option values before the output format is chosen. */
+  /** Checks option values early. A failure here is printed as text, even if XML is requested. */
   default void check(CommandLine line) throws AdminException {}
 
   ExitCode run(Context context, CommandLine line) throws AdminException;

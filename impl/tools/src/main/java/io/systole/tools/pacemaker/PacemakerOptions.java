@@ -46,7 +46,7 @@ public final class PacemakerOptions {
     return this;
   }
 
-  /** Adds an alias without a value. An alias with no {@code meaning} has no effect. */
+  /** Adds a flag that stands for the options in {@code meaning}. With none, it is ignored. */
   public PacemakerOptions flagAlias(String letter, String name, String... meaning) {
     return valueAlias(letter, name, "", meaning);
   }
@@ -58,7 +58,7 @@ public final class PacemakerOptions {
     return this;
   }
 
-  /** Adds the older option names that the attribute commands share. */
+  /** Adds the legacy aliases of {@code crm_attribute} and its wrappers, such as --get-value. */
   public PacemakerOptions addOlderNames() {
     return flagAlias("", "get-value", "--query")
         .flagAlias("", "delete-attr", "--delete")

@@ -78,7 +78,10 @@ public final class PacemakerdTool implements PacemakerCommand {
             .build());
   }
 
-  /** A daemon's metadata. The scheduler's has all cluster options; front ends merge the lists. */
+  /**
+   * The option metadata of a Pacemaker daemon. All cluster options are listed under the scheduler,
+   * which suffices because front ends merge the lists of all daemons.
+   */
   private static Element metadata(String daemon) throws AdminException {
     return switch (daemon) {
       case "pacemaker-fenced" -> OptionListing.FENCING.metadata(daemon);

@@ -14,7 +14,7 @@ import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** Reads {@code --at} and its related options, and prints which record was used for that time. */
+/** Reads {@code --at TIME} and related options, and prints which snapshot the answer is from. */
 public final class PastTimeOptions {
 
   private static final String AT = "at";
@@ -50,7 +50,7 @@ public final class PastTimeOptions {
     return line.hasOption(AT);
   }
 
-  /** Asks the nodes for their records of the time in {@code --at}. */
+  /** Fetches from the nodes the snapshot of the cluster at the time in {@code --at}. */
   public static PastSnapshot read(Context context, CommandLine line) throws AdminException {
     return PastSnapshot.at(
         context,

@@ -37,7 +37,7 @@ public final class ReportCommand implements Command, PacemakerCommand {
     return "Collect logs and state of all nodes in one archive";
   }
 
-  /** Accepts {@code --sos-mode}, which sosreport passes to turn off Pacemaker's log search. */
+  /** Also accepts crm_report's options, such as {@code --sos-mode}, which sosreport passes. */
   @Override
   public Options options() {
     Options pacemakers =

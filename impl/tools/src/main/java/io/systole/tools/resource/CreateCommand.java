@@ -50,8 +50,8 @@ final class CreateCommand implements EditCommand {
       preview(context, request);
       return ExitCode.OK;
     }
-    // A live CIB warns only of new problems. Print the older ones too, since they may keep the new
-    // resource from running.
+    // A change of a live CIB warns only of new problems. Also print the problems that existed
+    // before, since they may keep the new resource from running.
     CibAccess access = context.cib();
     Element before = access.query("");
     ExitCode code = ChangeOutput.run(this, context, line);

@@ -145,7 +145,7 @@ public final class ResourceEditCommands {
         arguments -> new Unclone(arguments.last(0)));
   }
 
-  /** An edit that removes resource ids, such as a rename. It stops those resources first. */
+  /** An edit after which a resource id is gone, such as a rename. Stops that resource first. */
   private record StoppingEdit(SimpleEdit command) implements EditCommand {
     @Override
     public Usage usage() {

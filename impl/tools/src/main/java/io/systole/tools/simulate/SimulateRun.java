@@ -77,8 +77,9 @@ final class SimulateRun {
   }
 
   /**
-   * Corrects a simulation of the user's part of the CIB with the result for the whole CIB. Scores,
-   * XML and files cannot be filtered, so they still come from the user's part.
+   * Combines two simulations for a user with access lists: {@code real} of the whole CIB, and
+   * {@code own} of the user's part. The result is {@code real}. Scores, XML and files cannot be
+   * filtered by access lists, so they come from {@code own}.
    */
   private SimulationResult corrected(SimulationResult own, SimulationResult real, Request request) {
     boolean unfiltered =
@@ -146,7 +147,7 @@ final class SimulateRun {
     if (line.hasOption("in-place") && line.hasOption("xml-file")) {
       save("xml-file", () -> Xml.writeBare(output));
     } else if (line.hasOption("in-place") && !line.hasOption("xml-pipe") && context.isOfFile()) {
-      // Only a file is updated: a live cluster would take the simulated state as real.
+      // Write back only to a CIB file: a live cluster would take the simulated state as real.
       CibAccess access = context.cib();
       if (context.environment(CibAccess.USER_VARIABLE).isEmpty()) {
         access.overwrite(output);

@@ -56,7 +56,7 @@ final class ReportText {
                 .map(one -> name(PlainText.line(one.resource())) + one.text())));
     text.section("Failover", failovers(report.failovers()));
     text.section("Fail counts", report.failCounts().stream().map(text::failCount));
-    // Show only bans made by a command, which are easily forgotten. Other bans are intended.
+    // List only bans made by "resource move" or "resource ban": they are easily forgotten.
     text.section(
         "Bans by hand",
         report.bans().stream()
@@ -94,7 +94,7 @@ final class ReportText {
     return name(one.service()) + one.text();
   }
 
-  /** Adds the problems. The worst kind, {@code TOO_MANY}, is repeated below the first line. */
+  /** Adds the problems. A resource that is active too often is also reported at the top. */
   private void problems(List<Problem> problems) {
     lines.addAll(
         1,

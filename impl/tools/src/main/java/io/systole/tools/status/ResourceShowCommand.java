@@ -49,7 +49,7 @@ public final class ResourceShowCommand implements ReadingCommand<ResourceDefinit
       return;
     }
     context.terminal().document(Xml.writeIndented(result.definition()));
-    // Standard output stays one document, which can be edited and loaded again.
+    // The details go to standard error, so that the XML can be edited and loaded again.
     result.settings().forEach(setting -> context.terminal().err().println(setting.text()));
     result.progress().sentences().forEach(context.terminal().err()::println);
     result.watches().forEach(watch -> context.terminal().err().println(watch.sentence()));

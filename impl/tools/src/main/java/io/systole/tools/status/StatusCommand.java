@@ -93,7 +93,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, Histor
     return watch(context, screen, screen::renew);
   }
 
-  /** Draws a CIB. */
+  /** Displays the cluster's status from a CIB. */
   public interface Drawing {
     void draw(Element cib) throws AdminException;
   }
@@ -143,7 +143,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, Histor
     private final Context context;
     private final CommandLine line;
 
-    /** The CIB that was last drawn, if its status shows elapsed times that need refreshing. */
+    /** The last CIB that was shown; empty if the display has no elapsed times to refresh. */
     private Optional<Element> timed = Optional.empty();
 
     Screen(Context context, CommandLine line) {

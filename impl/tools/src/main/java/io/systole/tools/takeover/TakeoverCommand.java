@@ -114,7 +114,7 @@ public final class TakeoverCommand implements Command {
     return problems;
   }
 
-  /** Finds the nodes that run {@code systoled remote}, to which Pacemaker cannot connect. */
+  /** Finds remote nodes that run {@code systoled remote}. Pacemaker cannot connect to them. */
   private static List<String> ownRemoteNodes(Takeover takeover, Element cib) throws AdminException {
     List<String> found = new ArrayList<>();
     for (Node node : Services.present(cib).nodes()) {
@@ -177,7 +177,7 @@ public final class TakeoverCommand implements Command {
     }
     if (to == ClusterManager.PACEMAKER) {
       obstacles.addAll(ownRemoteNodes(takeover, cib));
-      // While Systole is in charge, Pacemaker's own schema files have the suffix .pacemaker.
+      // Look for Pacemaker's schema file, which has the suffix .pacemaker while Systole runs.
       String schema = cib.attribute("validate-with", "");
       if (takeover
           .here()

@@ -15,7 +15,7 @@ import org.apache.commons.cli.CommandLine;
 /** {@code systole trace diagram}: draws a trace as a sequence diagram. */
 public final class DiagramCommand implements Command {
 
-  /** A diagram with more rows is unreadable. */
+  /** The most steps that are drawn. A diagram with more steps would be unreadable. */
   private static final int MAX_STEPS = 2000;
 
   @Override

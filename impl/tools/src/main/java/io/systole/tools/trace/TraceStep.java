@@ -13,11 +13,11 @@ import java.util.Optional;
 /**
  * A parsed line of a trace, prepared for display.
  *
- * @param index the line's number
+ * @param index the number of the step
  * @param who the state machine that took the step; {@code NOBODY} for a fault
- * @param action the event's or the fault's name
- * @param cause a description of the event's cause
- * @param awaits the message that caused the step
+ * @param action the name of the event or fault
+ * @param cause a description of what caused the event, such as a message or a timer
+ * @param awaits the id of the message that caused the step, if any
  * @param refused the reason why the event was refused, or the empty string
  */
 record TraceStep(

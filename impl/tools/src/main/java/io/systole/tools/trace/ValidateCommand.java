@@ -195,8 +195,9 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
   }
 
   /**
-   * Checks properties of whole runs. Traces that each cover one role are checked together as one
-   * run. Any other trace is a run of its own, unless {@code together} is set.
+   * Checks the properties that span a whole run of the cluster. All traces that cover a single
+   * daemon role are combined into one run. Any other trace is checked as a run of its own, unless
+   * {@code together} is set.
    */
   private static ImmutableListMultimap<String, TraceProblem> ofRuns(
       Map<String, List<String>> traces, boolean together) throws JsonException {

@@ -134,7 +134,7 @@ public final class AttrdUpdaterTool implements PacemakerCommand {
         line.hasOption("private"), PacemakerOptions.time(line, "delay").map(Duration::toMillis));
   }
 
-  /** The names of the attributes to change. Setting one by its name does not query the daemon. */
+  /** The names of the attributes to change, selected by {@code --name} or {@code --pattern}. */
   private static ImmutableList<String> changed(
       Context context, CommandLine line, String node, boolean deletes) throws AdminException {
     if (!line.hasOption("pattern")) {

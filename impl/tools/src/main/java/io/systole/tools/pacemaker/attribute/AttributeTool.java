@@ -258,8 +258,8 @@ public final class AttributeTool implements PacemakerCommand {
   }
 
   /**
-   * Sets or deletes transient attributes. A given name is not looked up in the CIB, which may not
-   * have the attribute yet.
+   * Sets or deletes transient attributes. Only a pattern or an id is looked up in the CIB: an
+   * attribute that is given by name may not have reached the CIB yet.
    */
   private static void setTransient(CibAccess access, Asked asked, Optional<String> value)
       throws AdminException {

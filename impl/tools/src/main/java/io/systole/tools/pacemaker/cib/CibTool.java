@@ -34,7 +34,7 @@ public final class CibTool implements PacemakerCommand {
   private static final String FAILED = "CIB API call failed: ";
   private static final String OUTPUT = "output";
 
-  /** The most attempts to apply an unversioned patchset while others keep changing the CIB. */
+  /** How often a patchset without versions is tried while other clients keep changing the CIB. */
   private static final int MAX_PATCH_TRIES = 50;
 
   private static final ImmutableList<String> COMMANDS =
@@ -54,8 +54,8 @@ public final class CibTool implements PacemakerCommand {
           "md5-sum-versioned");
 
   /**
-   * How long a patchset with versions waits for a pending fencing. It is long because DRBD's
-   * handler does not retry.
+   * How long a patchset that names CIB versions waits for a pending fencing. The wait is long
+   * because DRBD's handler script, which sends such patchsets, does not retry.
    */
   private static final Duration VERSIONED_PATCH = Duration.ofMinutes(5);
 
@@ -142,7 +142,7 @@ public final class CibTool implements PacemakerCommand {
       case "md5-sum" -> digest(answer, stored(document(line)));
       case "md5-sum-versioned" -> {
         Element document = document(line);
-        // A document without a feature set uses the oldest form of the digest.
+        // Without crm_feature_set, compute the oldest kind of digest, as --md5-sum does.
         digest(answer, document.has("crm_feature_set") ? Xml.write(document) : stored(document));
       }
       case "erase" -> {
@@ -329,7 +329,7 @@ public final class CibTool implements PacemakerCommand {
     return path.toString();
   }
 
-  /** Fails unless the section has an element with the name and id of {@code document}. */
+  /** Fails unless {@code section} has an element with the same tag and id as {@code document}. */
   private static void needed(Context context, String section, Element document)
       throws AdminException {
     Element there = context.cib().query(section);
@@ -356,7 +356,7 @@ public final class CibTool implements PacemakerCommand {
       if (e.kind() != Kind.CONFIGURATION) {
         throw e;
       }
-      // The form in which Pacemaker's validator prints its findings.
+      // Print the error in the format of Pacemaker's schema validator.
       context
           .terminal()
           .err()

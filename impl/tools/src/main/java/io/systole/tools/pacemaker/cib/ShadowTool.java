@@ -258,8 +258,8 @@ public final class ShadowTool implements PacemakerCommand {
   }
 
   /**
-   * Writes the shadow copy to the cluster. The cluster assigns the version, so that no concurrent
-   * change is lost unnoticed.
+   * Writes the shadow copy to the cluster. The result gets a new CIB version from the cluster, so
+   * that a concurrent change is not lost unnoticed.
    */
   private static void commit(Context context, CommandLine line, ShadowCopy copy)
       throws AdminException {

@@ -34,8 +34,8 @@ public final class DlmFencingTool implements PacemakerCommand {
    * A fencing request from DLM.
    *
    * @param node the node's id in Corosync
-   * @param failTime when the node failed, in seconds since 1970; if empty, no earlier fencing
-   *     counts
+   * @param failTime when the node failed, in seconds since 1970; if empty, the node is always
+   *     fenced anew
    */
   record Request(long node, Optional<Long> failTime) {
 
@@ -48,8 +48,9 @@ public final class DlmFencingTool implements PacemakerCommand {
     }
 
     /**
-     * Whether {@code fencing} turned the node off or rebooted it after it failed. A clock jump is
-     * harmless: it causes an extra fencing, or accepts an earlier fencing that is still valid.
+     * Whether {@code fencing} turned the node off or rebooted it after {@code failTime}. A jump of
+     * the wall clock is harmless: either the node is fenced once more, or an older fencing is
+     * accepted after which the node has not rejoined.
      */
     boolean isMetBy(ValidFencing fencing, Instant now) {
       return !fencing.action().equals("on")

@@ -79,7 +79,7 @@ final class FencingDevices {
             : configured);
   }
 
-  /** Checks that a device answers. If its monitor fails, listing its targets is enough. */
+  /** Checks that a device answers the action {@code monitor}, or else the action {@code list}. */
   void query(String device) throws AdminException {
     Element answer = test(device, "monitor");
     if (!isOk(answer)) {
@@ -140,7 +140,7 @@ final class FencingDevices {
     output.done();
   }
 
-  /** A fencing level for each node that the target matches: the fencer knows only node names. */
+  /** Expands a pattern or attribute into one fencing level per node, as the fencer needs names. */
   private ImmutableList<Element> levels(String target, String index) throws AdminException {
     ImmutableList<Element> levels =
         nodes(target).stream()

@@ -42,7 +42,10 @@ final class FencingEvents {
             .collect(ImmutableList.toImmutableList());
   }
 
-  /** Prints the last successful fencing. XML adds pending ones, for the agent {@code controld}. */
+  /**
+   * Prints the last successful fencing. XML output also lists pending fencings, which DLM's
+   * resource agent {@code controld} reads.
+   */
   void showLatest() {
     Stream<Element> pending = operations.stream().filter(o -> output.xml() && isPending(o));
     show(Stream.concat(pending, latest(false).stream()).toList());

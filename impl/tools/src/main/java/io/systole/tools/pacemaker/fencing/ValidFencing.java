@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The last successful fencing of a node that has not been a member since.
+ * A node's last successful fencing, if the node has not rejoined since.
  *
  * @param age the time since the fencing ended, by a monotonic clock
  */

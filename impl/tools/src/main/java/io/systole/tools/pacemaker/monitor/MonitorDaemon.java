@@ -41,7 +41,7 @@ final class MonitorDaemon {
   private final MonitorDisplay display;
   private Optional<Set<AlertSource>> known = Optional.empty();
 
-  /** An operation's result for the external agent. {@code run} differs for each execution. */
+  /** An operation's result. {@code run} distinguishes executions of the same operation. */
   private record AlertSource(AlertEvent event, String run) {}
 
   MonitorDaemon(Context context, CommandLine line, MonitorDisplay display) {

@@ -52,7 +52,10 @@ record MonitorDisplay(
     }
   }
 
-  /** The CIB to display. With access lists: the user's part, with states from the whole CIB. */
+  /**
+   * The CIB to display. A user with access lists gets the readable part, with resource states
+   * computed from the whole CIB.
+   */
   static Element displayed(CibAccess access, Element read) throws AdminException {
     return access
         .askIfRestricted(new DisplayedPart.Displayed())

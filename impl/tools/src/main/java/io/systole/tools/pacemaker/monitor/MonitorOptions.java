@@ -144,7 +144,7 @@ final class MonitorOptions {
       sections.remove(Section.TIMES);
     }
     readFencing();
-    // The last option wins.
+    // Apply the options in the given order, so that a later option overrides an earlier one.
     for (Option option : line.getOptions()) {
       switch (option.getLongOpt()) {
         case "include" -> include(option.getValue());

@@ -54,7 +54,7 @@ final class AgentAction {
 
   private static final String LEVEL = "OCF_CHECK_LEVEL";
 
-  /** How much agent output is kept. A database's start trace needs far more than daemons keep. */
+  /** How much agent output is kept. Large, since the trace of a database's start is long. */
   private static final int KEPT_TRACE_BYTES = 8 << 20;
 
   private AgentAction() {}
@@ -122,7 +122,7 @@ final class AgentAction {
             line.hasOption("resource") ? " for " + known.resource() : "",
             known.agent(),
             result.exitCode(),
-            // Scripts that call "pcs resource debug-..." expect Pacemaker 2's wording.
+            // Use lower case as Pacemaker 2 did: scripts around "pcs resource debug-..." expect it.
             what.startsWith("force-")
                 ? Ascii.toLowerCase(ResultWords.ofExit(result.exitCode()))
                 : ResultWords.ofExit(result.exitCode()),
@@ -166,7 +166,7 @@ final class AgentAction {
     return variables;
   }
 
-  /** The {@code NAME=VALUE} arguments, including one that the parser took as an option's value. */
+  /** The {@code NAME=VALUE} arguments. The first may have been parsed as the option's value. */
   private static Map<String, String> overrides(CommandLine line, String what)
       throws AdminException {
     return pairs(

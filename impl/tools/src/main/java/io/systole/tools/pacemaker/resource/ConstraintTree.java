@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 /** {@code crm_resource --constraints} and {@code --stack}. */
 final class ConstraintTree {
 
-  /** The longest chain of colocations shown. Indentation makes the output grow quadratically. */
+  /** The longest chain of colocations. Each level is indented, so output grows quadratically. */
   private static final int MAX_DEPTH = 500;
 
   static final Comparator<Colocation> BY_NAME =

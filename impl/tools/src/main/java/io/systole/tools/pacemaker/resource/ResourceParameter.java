@@ -139,7 +139,7 @@ final class ResourceParameter {
     }
   }
 
-  /** Replaces the resource and raises the CIB's epoch, as Pacemaker does even without a change. */
+  /** Replaces the resource. As in Pacemaker, the CIB's epoch rises even if nothing has changed. */
   private void replace(Element resource) throws AdminException {
     request
         .access()
@@ -167,8 +167,8 @@ final class ResourceParameter {
   }
 
   /**
-   * The resource elements in which to change the value. For a meta-attribute they include the
-   * children that set it, since their values override the parent's.
+   * The resources in which to change the value. For a meta-attribute, the result includes child
+   * resources that set the attribute themselves, since a child's value overrides its parent's.
    */
   private List<Element> owners(Resource resource, String verb) throws AdminException {
     Element named = request.element(resource);

@@ -74,7 +74,7 @@ record ResourceRequest(
     return instances().getFirst();
   }
 
-  /** Returns the resource, for commands that cannot address a single instance of a clone. */
+  /** The named resource. Fails if the name is that of a clone instance, such as {@code db:0}. */
   Resource wholeResource() throws AdminException {
     Resource resource = resource();
     if (!resource.configId().equals(line.getOptionValue("resource"))) {
@@ -101,7 +101,10 @@ record ResourceRequest(
     return instances().stream().flatMap(Running::primitives).toList();
   }
 
-  /** The nodes where the resource is active (or promoted), in order. For a bundle, its hosts. */
+  /**
+   * The nodes on which the resource is active, or only those on which it is promoted. For a bundle,
+   * these are the nodes that run its containers.
+   */
   List<Node> places(boolean promoted) throws AdminException {
     return Running.nodes(instances(), promoted);
   }

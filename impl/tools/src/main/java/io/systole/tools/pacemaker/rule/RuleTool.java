@@ -78,7 +78,7 @@ public final class RuleTool implements PacemakerCommand {
     return answer.end(exit);
   }
 
-  /** Why this command can't check a rule, or "". {@code systole rule} checks any rule. */
+  /** The reason why crm_rule, unlike {@code systole rule}, cannot check a rule; "" if it can. */
   private static String obstacle(Element rule) {
     long dates = rule.descendants().filter(part -> part.is("date_expression")).count();
     if (dates == 0) {
