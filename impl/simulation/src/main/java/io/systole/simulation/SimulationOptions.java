@@ -108,10 +108,6 @@ public record SimulationOptions(
     return withFaults(newFaults);
   }
 
-  public SimulationOptions with(Trace newTrace) {
-    return withTrace(newTrace);
-  }
-
   /** This schedule without the strikes of these numbers; all others stay as they are. */
   public SimulationOptions sparing(Iterable<Integer> strikes) {
     return withSpared(ImmutableSortedSet.copyOf(strikes));

@@ -31,7 +31,7 @@ final class SlowStorm {
     this.draws = new Draws(seed).fork(-2);
     Layout drawn = Scenario.drawn(seed).layout();
     Layout layout = draws.chance(300) ? drawn.enlarged(draws) : drawn;
-    this.cluster = new RecordedCluster(layout, SimulationOptions.of(seed).quiet().with(trace));
+    this.cluster = new RecordedCluster(layout, SimulationOptions.of(seed).quiet().withTrace(trace));
     this.events = new EventInjector(cluster);
     this.bursts = new Bursts(seed, cluster, events);
   }

@@ -271,7 +271,7 @@ class ClusterSimulationTest {
         ImmutableSortedSet.of(new NodeName("n1"), new NodeName("n2"), new NodeName("n3"));
     TraceWriter trace =
         new TraceWriter(TraceHeader.of("Cluster", "simulation", seed, nodes), lines::add);
-    new Simulation(SimulationOptions.of(seed).with(trace)).run();
+    new Simulation(SimulationOptions.of(seed).withTrace(trace)).run();
     return lines;
   }
 

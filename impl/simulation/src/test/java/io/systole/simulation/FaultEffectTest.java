@@ -63,7 +63,7 @@ class FaultEffectTest {
   private static List<Integer> steps(SimulationOptions options) {
     List<Integer> events = new ArrayList<>();
     Trace trace = step -> events.add(step.event().hashCode());
-    var _ = new Simulation(options.with(trace)).run();
+    var _ = new Simulation(options.withTrace(trace)).run();
     return events;
   }
 }

@@ -24,7 +24,7 @@ final class SimulatedTraces {
   static List<Trace.TracedStep> steps(SimulationOptions options) {
     List<Trace.TracedStep> steps = new ArrayList<>();
     Trace trace = steps::add;
-    var _ = new Simulation(options.with(trace)).run();
+    var _ = new Simulation(options.withTrace(trace)).run();
     return steps;
   }
 
@@ -53,7 +53,7 @@ final class SimulatedTraces {
 
   static List<Trace.TracedStep> ordersAndResults(SimulationOptions options) {
     return ordersAndResults(trace -> {
-      var _ = new Simulation(options.with(trace)).run();
+      var _ = new Simulation(options.withTrace(trace)).run();
     });
   }
 

@@ -93,7 +93,7 @@ class SimulationTraceTest {
       ImmutableListMultimap.Builder<String, Trace.TracedStep> parts =
           ImmutableListMultimap.builder();
       Trace trace = step -> parts.put(step.machine(), step);
-      var _ = new Simulation(options.with(trace)).run();
+      var _ = new Simulation(options.withTrace(trace)).run();
       return new Run(options, parts.build());
     }
 

@@ -36,7 +36,9 @@ public final class FileCib implements CibAccess {
   private final Path file;
   private final String user;
 
-  /** @param user the user whose rights count unless a request names one; empty for all rights */
+  /**
+   * @param user the user whose rights count unless a request names one; empty for all rights
+   */
   public FileCib(Path file, String user) {
     this.file = file;
     this.user = user;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The place in the CIB where an option or attribute is stored.
  *
- * @param scope Pacemaker's name of the section, such as {@code crm_config} or {@code nodes}
+ * @param scope Pacemaker's name of the section, such as "crm_config" or "nodes"
  * @param node the name of the attribute's node; empty for an option of the cluster
  * @param nodeId the node's id
  * @param sets the element name of the attribute sets

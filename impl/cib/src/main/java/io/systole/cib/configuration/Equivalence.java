@@ -40,7 +40,9 @@ public final class Equivalence {
 
   private final Set<String> referenced = new TreeSet<>();
 
-  /** @param configurations the configurations to compare; ids that they refer to are not ignored */
+  /**
+   * @param configurations the configurations to compare; ids that they refer to are not ignored
+   */
   public Equivalence(Element... configurations) {
     Stream.of(configurations)
         .flatMap(Element::descendants)

@@ -33,9 +33,7 @@ public final class ResolvedConfiguration {
     this.options = ClusterOptions.of(cib, nowEpochSeconds);
   }
 
-  /**
-   * @param nowEpochSeconds the moment for which rules are evaluated
-   */
+  /** Reads a whole CIB, and evaluates its rules for the given time. */
   public static ResolvedConfiguration of(Element cib, long nowEpochSeconds) {
     return new ResolvedConfiguration(cib, nowEpochSeconds);
   }

@@ -26,7 +26,9 @@ final class OpenCalls {
   private final String prefix;
   private final long incarnation;
 
-  /** @param prefix begins the mark of each call; see {@link RunningAgents#markPrefix} */
+  /**
+   * @param prefix begins the mark of each call; see {@link RunningAgents#markPrefix}
+   */
   OpenCalls(Disk disk, Path folder, String prefix, long incarnation) {
     this.disk = disk;
     this.folder = folder;

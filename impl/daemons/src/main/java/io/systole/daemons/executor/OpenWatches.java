@@ -20,7 +20,9 @@ final class OpenWatches {
   private final BiConsumer<String, String> hinted;
   private final Map<String, Open> open = new TreeMap<>();
 
-  /** @param hinted receives, on the loop, a resource that seems to have ended and the evidence */
+  /**
+   * @param hinted receives, on the loop, a resource that seems to have ended and the evidence
+   */
   OpenWatches(Supplier<Watcher> watcher, EventLoop loop, BiConsumer<String, String> hinted) {
     this.watcher = watcher;
     this.loop = loop;

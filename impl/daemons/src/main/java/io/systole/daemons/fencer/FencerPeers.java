@@ -143,7 +143,9 @@ final class FencerPeers implements EngineListener {
     }
   }
 
-  /** @param payload the question or answer that {@code event} is about; empty for a new view */
+  /**
+   * @param payload the question or answer that {@code event} is about; empty for a new view
+   */
   private void step(QuestionMachine.Event event, Optional<Element> payload) {
     Step<QuestionMachine.State, QuestionMachine.Effect> step = machine.step(state, event);
     state = step.state();

@@ -24,7 +24,9 @@ import java.util.stream.Stream;
  */
 record ForgottenMigrations(LiveActions agenda) {
 
-  /** @param unheard the remote nodes whose claims are unknown */
+  /**
+   * @param unheard the remote nodes whose claims are unknown
+   */
   void order(UnconnectedNodes unheard) {
     List<LedgerEntry> early = agenda.underWay.earlyProbes();
     agenda.ledger.keep(early, List.of());

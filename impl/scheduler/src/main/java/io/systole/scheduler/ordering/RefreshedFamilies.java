@@ -24,7 +24,9 @@ record RefreshedFamilies(LiveActions agenda) {
   private static final ImmutableSet<Task> DISTURBING =
       ImmutableSet.of(Task.STOP, Task.DEMOTE, Task.MIGRATE_TO, Task.NOTIFY);
 
-  /** @param probes the probes that confirm claims, by the claimed resource or its connection */
+  /**
+   * @param probes the probes that confirm claims, by the claimed resource or its connection
+   */
   void hold(SetMultimap<Resource, Action> probes) {
     if (probes.isEmpty()) {
       return;

@@ -27,7 +27,9 @@ final class UnconnectedNodes {
   private final List<Node> nodes;
   private final Allowances allowed;
 
-  /** @param nodes nodes of the present cluster state, not of the projected state */
+  /**
+   * @param nodes nodes of the present cluster state, not of the projected state
+   */
   UnconnectedNodes(LiveActions agenda, List<Node> nodes) {
     ClusterState present = agenda.underWay.present();
     this.agenda = agenda;

@@ -13,7 +13,9 @@ final class FencePlanText {
   private final String target;
   private final ImmutableSortedSet<DeviceTests.Use> broken;
 
-  /** @param broken the node and device of each device test that has just failed */
+  /**
+   * @param broken the node and device of each device test that has just failed
+   */
   FencePlanText(String target, ImmutableSortedSet<DeviceTests.Use> broken) {
     this.target = target;
     this.broken = broken;
