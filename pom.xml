@@ -391,6 +391,7 @@
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options,-requires-automatic,-path</arg>
               <arg>-XDcompilePolicy=simple</arg>
+              <arg>-implicit:class</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDprocloader=SharedPlugins</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>

@@ -1,7 +1,6 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableMultiset;
-import io.systole.kernel.Trace;
 import io.systole.simulation.calls.Call;
 import io.systole.simulation.calls.Finding;
 import io.systole.xml.Element;
@@ -33,8 +32,7 @@ final class HostileStorm {
     this.planner = new HostilePlanner(layout, draws.fork(2));
     this.cluster =
         new RecordedCluster(
-            layout,
-            SimulationOptions.of(seed).quiet().with((Sabotage) planner).with((Trace) planner));
+            layout, SimulationOptions.of(seed).quiet().withSabotage(planner).withTrace(planner));
     this.events = new EventInjector(cluster);
     this.bursts = new Bursts(seed, cluster, events);
   }
