@@ -67,7 +67,7 @@ class ControllerTraceTest {
         }
         done++;
         ControllerDecisions decisions = new ControllerDecisions();
-        var _ = new Simulation(options(seed).with(decisions)).run();
+        var _ = new Simulation(options(seed).withTrace(decisions)).run();
         for (ControllerDecisions.Decision made : decisions.all()) {
           Tla.Function specified =
               (Tla.Function)
