@@ -55,7 +55,11 @@ class PlantedMistakesTest {
 
   /** Only these packages use the module {@code daemons}, which has most of the mistakes. */
   private static final List<String> FROM_DAEMONS =
-      List.of("io.systole.daemons.", "io.systole.simulation.", "io.systole.refinement.");
+      List.of(
+          "io.systole.testing.roles.",
+          "io.systole.daemons.",
+          "io.systole.simulation.",
+          "io.systole.refinement.");
 
   /** It keeps the indexes of the jars for all compilations. */
   @AutoClose
