@@ -88,8 +88,9 @@ public record AttributeTable(
   }
 
   /**
-   * Drops the records of these deletions, unless an attribute has been written again since. Spec:
-   * Attributes!Forgotten.
+   * Drops the records of these deletions, unless an attribute has been written again since.
+   *
+   * <p>Spec: Attributes!Forgotten.
    */
   AttributeTable forgetting(Map<AttributeKey, AttributeValue> deleted) {
     SortedMap<AttributeKey, AttributeValue> kept = new TreeMap<>(values);

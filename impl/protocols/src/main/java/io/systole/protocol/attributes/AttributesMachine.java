@@ -199,8 +199,9 @@ public final class AttributesMachine
 
   /**
    * Applies an edit. Purging a node that is a member leaves its {@code Boot} unchanged: the node
-   * has already returned, so later values belong to its current boot. Spec:
-   * Attributes!EditedInView.
+   * has already returned, so later values belong to its current boot.
+   *
+   * <p>Spec: Attributes!EditedInView.
    */
   private static AttributeTable edited(AttributesState state, AttributeEdit edit, NodeName writer) {
     AttributeTable table = state.table().edited(edit, writer);

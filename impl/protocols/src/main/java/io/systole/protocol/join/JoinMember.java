@@ -75,8 +75,9 @@ final class JoinMember {
 
   /**
    * Forgets the summary of this node's CIB, unless the join request was already sent. The kept
-   * summary lets {@code cibTold} notice the CIB manager's new view, and ask for a new round. Spec:
-   * Join!CibLost.
+   * summary lets {@code cibTold} notice the CIB manager's new view, and ask for a new round.
+   *
+   * <p>Spec: Join!CibLost.
    */
   Step<JoinState, JoinEffect> cibLost(JoinState state) {
     return switch (state.phase()) {
