@@ -37,8 +37,8 @@ final class FailureCleanup {
   private Aftermath aftermath = Aftermath.NONE;
 
   /**
-   * The agent's processes just before the kill. After the kill, descendants that have left the
-   * agent's session could no longer be found.
+   * The agent's processes just before the kill. Only the living agent leads to descendants that
+   * have left its session.
    */
   private List<ProcessHandle> seen = List.of();
 

@@ -97,7 +97,7 @@ public final class Coordinator implements AutoCloseable {
   /**
    * Waits for changes after a revision, at most {@code wait} and at most 5 s.
    *
-   * @throws IpcException with the code {@code compacted} if some of the changes are no longer kept
+   * @throws IpcException with the code {@code compacted} if the store has discarded some changes
    */
   public Entries changes(String prefix, long after, Duration wait) throws IpcException {
     long millis = Math.clamp(wait.toMillis(), 0, LONGEST_WAIT.toMillis());

@@ -15,7 +15,7 @@ record RecordMethods(ClassDesc type, List<DirectMethodHandleDesc> fields) {
   private static final ClassDesc OBJECTS = ClassDesc.of("java.util.Objects");
   private static final ClassDesc BUILDER = ClassDesc.of("java.lang.StringBuilder");
 
-  /** Reads the bootstrap arguments: the record's type, the field names, a getter per field. */
+  /** Reads the bootstrap arguments: the record's type, its components' names and their getters. */
   static RecordMethods of(List<ConstantDesc> arguments) {
     return new RecordMethods(
         (ClassDesc) arguments.getFirst(),
@@ -82,7 +82,7 @@ record RecordMethods(ClassDesc type, List<DirectMethodHandleDesc> fields) {
         .invokevirtual(BUILDER, "append", MethodTypeDesc.of(BUILDER, ConstantDescs.CD_String));
   }
 
-  /** The type as which the field is passed to {@code compare}, {@code hashCode} and the like. */
+  /** Returns the type in which {@code compare} and {@code hashCode} receive a component. */
   private static ClassDesc erased(DirectMethodHandleDesc field) {
     TypeKind kind = TypeKind.from(field.invocationType().returnType());
     return kind == TypeKind.BYTE || kind == TypeKind.SHORT

@@ -17,7 +17,7 @@ public record ProcessPriorities(
     int nice, boolean realTime, int oomScore, String openFiles, String coreBytes) {
   private static final Path SELF = Path.of("/proc/self");
 
-  // Indexes into the fields of proc_pid_stat(5); 0 is the field after the process's name.
+  // Positions in /proc/PID/stat, see proc_pid_stat(5). Position 0 follows the process's name.
   private static final int NICE = 16;
   private static final int POLICY = 38;
 

@@ -30,7 +30,7 @@ public record ProcessStatus(
   private static final int MAX_BYTES = 4096;
   private static final int MILLIS_PER_TICK = 10;
 
-  // Indexes into the fields of proc_pid_stat(5); 0 is the field after the process's name.
+  // Positions in /proc/PID/stat, see proc_pid_stat(5). Position 0 follows the process's name.
   private static final int PARENT = 1;
   private static final int SESSION = 3;
   private static final int USER_TIME = 11;

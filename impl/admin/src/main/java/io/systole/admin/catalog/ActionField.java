@@ -9,8 +9,8 @@ import java.util.List;
 /**
  * A value that an action takes.
  *
- * @param name the field's name in forms and in JSON
- * @param option the field's name on the command line, if it is an option there
+ * @param name the name under which forms and JSON send the value
+ * @param option the command line option that takes the value, if there is one
  * @param placeholder the word that stands for the value in a help text, such as {@code NODE}
  * @param choices the allowed values, the default first; empty if any text is allowed
  */

@@ -112,7 +112,7 @@ final class ResourceReferences {
 
   /**
    * Copies a container's ticket constraints and bans for the members that leave it. The container's
-   * other constraints no longer apply to these members.
+   * other constraints are not copied.
    */
   static void leave(Draft draft, String container, List<Element> members) {
     for (Element constraint : draft.objects(Draft.CONSTRAINTS)) {

@@ -41,7 +41,7 @@ public record Estimate(
         unmeasured.stream().map(visibility::names).distinct().collect(toImmutableList()));
   }
 
-  /** Whether a step has run so long that its expected duration no longer predicts its end. */
+  /** Whether a step has exceeded its expected duration by more than the tolerance. */
   static boolean isOverdue(long elapsedMillis, long expectedMillis) {
     return elapsedMillis > expectedMillis + Math.max(TOLERANCE_MILLIS, expectedMillis / 4);
   }

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds why the DC holds back an operation that no longer waits for any other action. */
+/** Finds why the DC holds back an operation that waits for no other action. */
 final class OrderObstacles {
 
   private final ClusterState cluster;

@@ -197,7 +197,7 @@ public final class WaitForIdle {
 
   /**
    * Whether the cluster has work left. For a user with access lists, the CIB manager answers. If
-   * the CIB no longer equals {@code cib} afterwards, work is assumed to be left.
+   * the CIB differs from {@code cib} afterwards, work is assumed to be left.
    */
   private static Work work(ClusterClient cluster, Element cib, Optional<Set<String>> primitives)
       throws AdminException {

@@ -145,7 +145,7 @@ public final class Authors {
 
   /**
    * Whether the part is a temporary element that the cluster can remove. A temporary copy of a
-   * group must be left to an administrator if the original group no longer exists.
+   * group must be left to an administrator if the original group is missing.
    */
   private boolean canBeUndone(Part part) {
     return TemporaryChanges.isTemporary(part.element()) && !stranded.get().contains(part.name());

@@ -31,7 +31,7 @@ final class JsonBody {
 
   private JsonBody() {}
 
-  /** A batch request: its edits, and the field {@code basis} that their preview returned. */
+  /** A client sends a batch of edits with the {@code basis} that it received from the preview. */
   record Edits(List<Edit> edits, Fields basis) {}
 
   static Fields read(String body, ActionType action) throws AdminException {

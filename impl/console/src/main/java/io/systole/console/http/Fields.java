@@ -63,7 +63,7 @@ public record Fields(ImmutableListMultimap<String, String> values) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  /** The last value of a field. Empty if the field is missing or that value is empty. */
+  /** Returns the last value that the client sent under a name, unless that value is empty. */
   public Optional<String> optional(String name) {
     return values.get(name).reverse().stream().findFirst().filter(value -> !value.isEmpty());
   }
