@@ -96,6 +96,17 @@ class StoredDutiesTest {
     assertEquals(open, duties().isOpen(resource("db:0"), Task.DEMOTE, node("n1")));
   }
 
+  /** A DC of a later release has to compute the same digest, or it drops the stored duties. */
+  @Test
+  void theStoredDigestOfARecoveryKeepsItsValue() {
+    promotable("clone-max=2").ran("n1", "db", "promote=0").ran("n2", "db", "start=0");
+    cib.constraints(with("app", "dbs"), at("app", "n2", "50"));
+    owe("db demote n1; db stop n1");
+    assertEquals(
+        List.of("81290d91e00ff42ecc3bf5ae5ad9c8d1"),
+        stored.stream().map(Duty::grounds).filter(digest -> !digest.isEmpty()).distinct().toList());
+  }
+
   @Test
   void aFencingTakesThePlaceOfTheStopOfAnInactiveInstance() {
     promotable("clone-max=2").ran("n1", "db", "start=0").state("n2", LedgerCib.DOWN);
