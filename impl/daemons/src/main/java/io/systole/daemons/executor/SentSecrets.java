@@ -23,10 +23,12 @@ final class SentSecrets implements SecretSource {
   }
 
   void received(Element secret) throws XmlException {
-    if (secrets.size() >= ExecutorState.MAX_RESOURCES) {
+    String resource = secret.attribute("rsc", "");
+    String parameter = secret.attribute("name", "");
+    if (secrets.size() >= ExecutorState.MAX_RESOURCES && !secrets.contains(resource, parameter)) {
       throw RelayMessages.wrong(secret, "is one too many");
     }
-    secrets.put(secret.attribute("rsc", ""), secret.attribute("name", ""), secret);
+    secrets.put(resource, parameter, secret);
   }
 
   void clear() {
